@@ -180,17 +180,15 @@ fn smoke_a_class_is_graded_in_a_line_a_person() {
     );
     let class = file("class.csv", &class);
     let graded = ran(&["grade", id, &class]);
-    assert_eq!(ran(&["verify", id, "--links", &class]), graded);
     assert_eq!((out(&graded).as_str(), code(&graded)), ("✓✓· Doe, \"Jo\"\n??? Anna\n··· 6\n??? Bo\n", 2));
     let said = err(&graded);
     assert!(said.contains("class.csv:4: Anna: “hello” is not a link to a scenario.\n"), "{said}");
     let another = "class.csv:7: Bo: this submission does not count for any goal in the lesson, because `seed` was changed.\n";
     assert!(said.ends_with(another), "{said}");
-    let table = ran(&["verify", id, "--links", &class, "--csv"]);
-    assert_eq!(ran(&["grade", id, &class, "--csv"]), table);
+    let table = ran(&["grade", id, &class, "--csv"]);
     assert_eq!(out(&table), "\"Doe, \"\"Jo\"\"\",1,1,0\n\"Anna\",,,\n\"6\",0,0,0\n\"Bo\",,,\n");
     std::fs::write(&class, [0xff, 0xfe, 0, 0]).expect("a file");
-    let refused = ran(&["verify", id, "--links", &class]);
+    let refused = ran(&["grade", id, &class]);
     let told = format!(
         "quorate: {class}: this file is UTF-32. Save it as UTF-8 plain text, or as CSV if it is a table.\n"
     );

@@ -620,10 +620,6 @@ fn bad_arguments_are_refused_and_other_files_are_kept() {
     folder.run(&["exec", "--", "./missing"]).is(2, "cannot start ./missing");
     folder.run(&["exec", "--warm-up", "-1", "--", "true"]).is(2, "--warm-up must be");
     folder
-        .run(&["exec", "-w", "broadcast", "--", "true"])
-        .is(2, "only Maelstrom's lin-kv workload, not broadcast");
-    folder.run(&["exec", "-w", "lin-kv", "--", "./missing"]).is(2, "cannot start ./missing");
-    folder
         .run(&["exec", "s.json", "--node-count", "2", "--", "true"])
         .is(2, "--node-count is 2, but must be 1 to match");
     for option in ["--rate", "--time-limit", "--nemesis-interval"] {

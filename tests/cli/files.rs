@@ -73,12 +73,7 @@ fn every_command_reads_a_file_however_it_was_saved() {
         ),
         (&["sweep", "--csv", "--merge"], "saved.jsonl", swept, "\n2,1,"),
         (&["find", "--merge"], "saved.jsonl", found, "\"tried\":2"),
-        (
-            &["verify", LESSON, "--links"],
-            "saved.csv",
-            format!("name,link\nMüller,{}\n", answers()[0]),
-            "✓·· Müller\n",
-        ),
+        (&["grade", LESSON], "saved.csv", format!("name,link\nMüller,{}\n", answers()[0]), "✓·· Müller\n"),
     ] {
         for (way, bytes) in saved(&text).into_iter().enumerate() {
             let (code, out, errors) = with_file(args, name, bytes);
@@ -166,7 +161,7 @@ fn a_refusal_names_its_cause() {
         let wrong = quorate::ask::scenario(&text).expect_err("a slip");
         assert!(wrong.sentence.contains(cause), "{wrong:?}");
     }
-    let (code, _, errors) = with_file(&["verify", LESSON, "--links"], "class.xlsx", b"PK\x03\x04\x14\0");
+    let (code, _, errors) = with_file(&["grade", LESSON], "class.xlsx", b"PK\x03\x04\x14\0");
     assert!(code == 2 && errors.contains("this file is a workbook") && errors.contains("as CSV"), "{errors}");
     assert!(quorate::ask::scenario(&format!("\u{feff}{RUN}")).is_ok());
 }
@@ -486,14 +481,14 @@ fn the_full_table_is_the_one_that_the_page_saves() {
         assert_eq!((grades.points(&grades.people[0]), lesson.goals().count()), (Some(1), goals));
         let saved = grades.csv(quorate::model::Lang::En).replace("\r\n", "\n");
         assert_eq!(with_file(&["grade", &link, "--table"], "table.csv", &list), (0, saved, String::new()));
-        assert!(with_file(&["verify", &link, "--csv", "--links"], "table.csv", &list).2.contains("--table"));
+        assert!(with_file(&["grade", &link, "--csv"], "table.csv", &list).2.contains("--table"));
     }
 }
 
 #[test]
 fn text_stays_text_in_a_table_and_in_a_terminal() {
     let list = format!("=1+1,{0}\n-2,{0}\n\"A\u{1b}[2J\nB\",{0}\n\u{202e}C,\u{7}\n", answers()[0]);
-    let (_, table, errors) = with_file(&["verify", LESSON, "--csv", "--links"], "names.csv", list);
+    let (_, table, errors) = with_file(&["grade", LESSON, "--csv"], "names.csv", list);
     assert_eq!(table, "\"'=1+1\",1,0,0\n\"'-2\",1,0,0\n\"A\\u001b[2J B\",1,0,0\n\"\\u202eC\",,,\n");
     assert_eq!(errors, "quorate: names.csv:5: \\u202eC: “\\u0007” is not a link to a scenario.\n");
     let recording = r#"{"recording": 1, "system": "Toy", "nodes": ["a", "b"]}

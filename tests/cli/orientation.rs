@@ -40,7 +40,6 @@ fn help_has_one_line_for_each_subcommand_in_groups() {
     listed.sort_unstable();
     all.sort_unstable();
     assert_eq!(listed, all);
-    assert!(!ran(&here, "verify --help").1.contains("--links"));
 }
 
 #[test]
@@ -52,7 +51,7 @@ fn like_options_are_spelled_alike() {
     }
     let here = folder("options", &[]);
     let picture = ran(&here, "render vote/weights-decide").1;
-    for option in ["-o", "--out", "--output"] {
+    for option in ["-o", "--out"] {
         assert_eq!(ran(&here, &format!("render vote/weights-decide {option} a{option}")).0, 0);
         assert_eq!(fs::read_to_string(here.join(format!("a{option}"))).expect("a picture"), picture);
     }

@@ -103,6 +103,7 @@ fn every_command_knows_an_outside_protocol() {
         ("sweep ring-election/first --vary nodes=4,5", "nodes"),
         ("explore my-protocol/first --crashes 1", "agreement"),
         ("schema", "ring-election"),
+        ("grade --help", "--table"),
     ] {
         let (code, said) = guests(command, "");
         assert!(code == Some(0) && said.contains(part), "{command}: {said}");

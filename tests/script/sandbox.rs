@@ -175,7 +175,7 @@ fn class_with(bobs: &str) -> (Scenario, String) {
 fn a_stuck_built_in_leaves_one_attempt_undecided_and_the_class_is_graded() {
     let (lesson, list) = class_with("export const start = () => Array(99).fill(Array(4e9)).flat()");
     let files = [("lesson.json", &*to_json(&lesson)), ("class.csv", &list)];
-    let output = command(&["verify", "lesson.json", "--links", "class.csv", "--csv"], &files);
+    let output = command(&["grade", "lesson.json", "class.csv", "--csv"], &files);
     assert_eq!(String::from_utf8_lossy(&output.stdout), "\"Ann\",1\n\"Bob\",\n\"Zed\",1\n", "{output:?}");
     assert!(
         String::from_utf8_lossy(&output.stderr).contains("Bob: an attempt could not be graded"),

@@ -25,7 +25,7 @@ enum SiteCommand {
     /// Export the playground with this protocol as static files for any web server.
     Build {
         /// The output folder.
-        #[arg(long, value_name = "FOLDER", default_value = "dist")]
+        #[arg(long, short, value_name = "FOLDER", default_value = "dist")]
         out: PathBuf,
         /// The Cargo profile.
         #[arg(long, default_value = "release")]

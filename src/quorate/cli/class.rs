@@ -1,4 +1,4 @@
-//! `quorate grade`, also spelled `verify --links`: reports the grades of a class.
+//! `quorate grade`: reports the grades of a class.
 
 use super::interrupt::SignalGuard;
 use super::progress::ProgressTicker;
@@ -11,7 +11,7 @@ use crate::model::{Lang, said};
 use clap::Args;
 use std::io::Write;
 use std::panic::resume_unwind;
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 use std::sync::mpsc::{RecvTimeoutError, channel};
 use std::thread;
 use std::time::Duration;
@@ -45,14 +45,18 @@ pub(super) struct GradeArgs {
 }
 
 impl GradeArgs {
-    pub(super) fn execute(self, lang: Lang, out: &mut impl Write) -> Result<u8, CliError> {
-        grade(&self.lesson, &self.file, GradeFormat::from_flags(self.csv, self.table), lang, out)
+    const fn format(&self) -> GradeFormat {
+        match (self.csv, self.table) {
+            (_, true) => GradeFormat::Table,
+            (true, false) => GradeFormat::Csv,
+            (false, false) => GradeFormat::GoalSymbols,
+        }
     }
 }
 
 /// How grades are printed.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(crate) enum GradeFormat {
+enum GradeFormat {
     /// One line per student, with a symbol for each goal.
     GoalSymbols,
     /// One CSV row per student, with a column for each goal.
@@ -61,27 +65,10 @@ pub(crate) enum GradeFormat {
     Table,
 }
 
-impl GradeFormat {
-    /// The format that `--csv` and `--table` ask for.
-    pub(crate) const fn from_flags(csv: bool, table: bool) -> Self {
-        match (csv, table) {
-            (_, true) => Self::Table,
-            (true, false) => Self::Csv,
-            (false, false) => Self::GoalSymbols,
-        }
-    }
-}
-
 /// Prints one line per student, showing the goals that any of their links reaches. A student with no gradable link
 /// is shown as ungraded rather than as failing.
-pub(crate) fn grade(
-    lesson: &str,
-    file: &Path,
-    format: GradeFormat,
-    lang: Lang,
-    out: &mut impl Write,
-) -> Result<u8, CliError> {
-    let word = lesson;
+pub(super) fn grade(arguments: &GradeArgs, lang: Lang, out: &mut impl Write) -> Result<u8, CliError> {
+    let (word, file, format) = (arguments.lesson.as_str(), arguments.file.as_path(), arguments.format());
     let (lesson, _) = source::load_scenario(word, lang)?;
     if let Some(error) = lesson.invalid_solution() {
         // Only warn, because grading needs just the field names of a solution.

@@ -32,7 +32,7 @@ pub(super) struct TestOptions {
     /// A .js file, or a scenario that contains a script (a file, a gallery name or a link).
     script: String,
     /// Write the minimised counterexample to this file as a scenario.
-    #[arg(long, value_name = "FILE")]
+    #[arg(long, short, value_name = "FILE")]
     out: Option<PathBuf>,
     /// Print the report as JSON.
     #[arg(long)]

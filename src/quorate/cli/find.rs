@@ -66,7 +66,7 @@ pub(crate) struct FindArgs {
     #[arg(long)]
     no_shrink: bool,
     /// Write the counterexample to this file as a scenario.
-    #[arg(long, value_name = "FILE")]
+    #[arg(long, short, value_name = "FILE")]
     out: Option<PathBuf>,
     /// Write the counterexample to this file as a Rust test.
     #[arg(long, value_name = "FILE")]

@@ -1,10 +1,6 @@
-//! Groups the subcommands in the help text, and gives similar options consistent names.
-//!
-//! The shared CLI definition in [`command`](super::command) neither groups subcommands nor renames options, because
-//! other programs extend it. A fixed list would hide their subcommands, and a new option name could collide with
-//! theirs.
+//! Groups the subcommands in the help text.
 
-use clap::{Arg, Command};
+use clap::Command;
 use std::fmt::Write;
 
 /// The subcommands grouped by purpose, in display order. A program may lack some of them.
@@ -17,29 +13,12 @@ const SUBCOMMAND_GROUPS: [(&str, &[&str]); 6] = [
     ("Build your own", &["new", "protocols", "schema"]),
 ];
 
-/// Returns `command` with its subcommands grouped in the help text, and its option names made consistent.
+/// Returns `command` with its subcommands grouped in the help text.
 pub(super) fn with_grouped_help(command: Command) -> Command {
-    let has_grade = command.find_subcommand("grade").is_some();
-    let command = command.mut_subcommands(|subcommand| {
-        let name = subcommand.get_name().to_owned();
-        subcommand.mut_args(|option| normalise_option(&name, option, has_grade))
-    });
     let (groups, style) = (format_subcommand_groups(&command), *command.get_styles().get_header());
     command.help_template(format!(
         "{{about-with-newline}}\n{{usage-heading}} {{usage}}\n\n{groups}{style}Options:{style:#}\n{{options}}{{after-help}}"
     ))
-}
-
-/// Makes an option's name consistent across subcommands: `-o` and `--out` set the output file, and `--json` prints
-/// JSON.
-fn normalise_option(subcommand: &str, option: Arg, has_grade: bool) -> Arg {
-    match (subcommand, option.get_long().unwrap_or_default()) {
-        (_, "out") => option.short('o'),
-        ("render", "output") => option.long("out").alias("output"),
-        ("sweep", "lines") => option.visible_alias("json"),
-        ("verify", "links" | "csv" | "table") => option.hide(has_grade),
-        _ => option,
-    }
 }
 
 /// Formats the list of subcommands for the help text. Ungrouped subcommands come last.
@@ -75,21 +54,10 @@ mod tests {
     use crate::cli::command;
 
     #[test]
-    fn another_program_keeps_its_names_and_finds_them_in_the_help() {
-        let own = Arg::new("own").short('o');
-        let mut other = command()
-            .subcommand(Command::new("grade").about("Mark essays").arg(own.clone()))
-            .mut_subcommand("find", |find| find.arg(own));
-        other.clone().debug_assert();
-        assert!(other.render_help().to_string().contains("Mark essays"));
-    }
-
-    #[test]
     fn groups_list_what_a_program_has() {
         let mut kit = with_grouped_help(command().subcommand(Command::new("dance").about("Move")));
         let help = kit.render_help().to_string();
-        assert!(help.contains("Other:\n  dance ") && !help.contains("Learn and teach"), "{help}");
-        let verify = kit.find_subcommand_mut("verify").expect("a subcommand").render_help().to_string();
-        assert!(verify.contains("--links"), "it has no other way to grade: {verify}");
+        assert!(help.contains("Other:\n  dance ") && help.contains("Learn and teach:\n  grade "), "{help}");
+        assert!(!help.contains("\n  exercise "), "{help}");
     }
 }

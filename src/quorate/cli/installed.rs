@@ -1,10 +1,7 @@
-//! The subcommands specific to the `quorate` binary. Programs that extend [`command`] do not inherit them, and may
-//! reuse their names.
+//! The subcommands specific to the `quorate` binary. A kit's command has only those of [`command`].
 
 use super::page::{PageBuildProfile, PlaygroundFiles};
-use super::{
-    CliError, class, command, course, exec, execute, help, list, run_subcommand, serve, site, terminal,
-};
+use super::{CliError, command, course, exec, execute, help, list, run_subcommand, serve, site, terminal};
 use crate::model::Lang;
 use crate::script::sandbox::THREAD_STACK_BYTES;
 use clap::{FromArgMatches, Subcommand};
@@ -42,12 +39,6 @@ enum QuorateOnlyCommand {
     /// Random fault schedules are tried next. The exit code is 0 if all tests pass, 1 if a test fails, and 2 if
     /// there is no verdict, because a check gave up or the script reached the wall-clock time limit.
     Test(course::TestOptions),
-    /// Grade the links that students submitted for a lesson.
-    ///
-    /// A student reaches a goal if any of their links reaches it. For an exercise such as `script/election`,
-    /// the submitted code is graded by running the exercise's tests. The exit code is 2 if a link cannot be
-    /// graded.
-    Grade(class::GradeArgs),
     /// Run a Maelstrom lin-kv program as a cluster and check it for linearizability.
     ///
     /// The program can be written in any language. Other Maelstrom workloads are not supported. The nodes run
@@ -64,8 +55,8 @@ Examples:
     Completions { shell: Shell },
 }
 
-/// Returns the full CLI definition of `quorate`, which is [`command`] plus the subcommands that other programs do
-/// not inherit.
+/// Returns the full CLI definition of `quorate`, which is [`command`] plus the subcommands that a kit's
+/// command lacks.
 #[doc(hidden)]
 #[must_use]
 pub fn full_command() -> clap::Command {
@@ -106,7 +97,6 @@ impl QuorateOnlyCommand {
             Self::List { word } => list::print(&word.join(" "), lang, out)?,
             Self::Exercise(options) => course::print_exercise(&options, lang, out)?,
             Self::Test(options) => return course::test_script(&options, lang, out),
-            Self::Grade(options) => return options.execute(lang, out),
             Self::Exec(options) => return exec::exec(&options, lang, out),
             Self::Completions { shell } => {
                 // The generator panics if it cannot write.

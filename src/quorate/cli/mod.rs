@@ -163,20 +163,13 @@ enum Command {
     Verify {
         /// Scenarios, web pages or folders. Defaults to the whole gallery.
         scenarios: Vec<String>,
-        /// Grade the submissions in this file, and print which of the scenario's goals each student reached.
-        /// The file contains a name and links on each line, or a table exported from a spreadsheet or form. A
-        /// student reaches a goal if any of their links reaches it. For an exercise such as
-        /// `script/election`, the submitted code is graded by running the exercise's tests.
-        #[arg(long, value_name = "FILE")]
-        links: Option<PathBuf>,
-        /// Print the grades as CSV: the name, then 1 or 0 for each goal.
-        #[arg(long, requires = "links")]
-        csv: bool,
-        /// Print the full table as CSV, with a header row, goals, questions and points. This is the same
-        /// table that the playground exports.
-        #[arg(long, requires = "links")]
-        table: bool,
     },
+    /// Grade the links that students submitted for a lesson.
+    ///
+    /// A student reaches a goal if any of their links reaches it. For an exercise such as `script/election`,
+    /// the submitted code is graded by running the exercise's tests. The exit code is 2 if a link cannot be
+    /// graded.
+    Grade(class::GradeArgs),
     /// Analyse quorum overlap, fault tolerance and load for a scenario or quorum system.
     ///
     /// Reads JSON objects, which may span several lines, and prints one result for each. An object is either
@@ -393,16 +386,8 @@ impl Command {
                 run_and_print_trace(&scenario, (!digest).then_some(format), seed, until, lang, out)
             }
             Self::Tell { scenario, original } => tell::tell(&scenario, original.as_deref(), lang, out),
-            Self::Verify { scenarios, links: None, .. } => verify::verify(&scenarios, lang, out),
-            Self::Verify { scenarios, links: Some(file), csv, table } => match scenarios.as_slice() {
-                [lesson] => {
-                    class::grade(lesson, &file, class::GradeFormat::from_flags(csv, table), lang, out)
-                }
-                _ => Err(CliError::Input(said!(
-                    lang,
-                    "--links requires exactly one scenario, the lesson to grade."
-                ))),
-            },
+            Self::Verify { scenarios } => verify::verify(&scenarios, lang, out),
+            Self::Grade(arguments) => class::grade(&arguments, lang, out),
             Self::Quorum { files, output } => quorum::analyse_files(&files, output, lang, out),
             Self::Survive(options) => survive::execute(options, lang, out),
             Self::Explore(arguments) => explore::explore(&arguments, lang, out),

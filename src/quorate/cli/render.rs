@@ -57,7 +57,7 @@ pub(crate) struct RenderArgs {
     /// Write to this file instead of standard output. If the name ends in .png, a PNG image is written at
     /// twice the --width. PNG output requires a build with `--features png`. Other formats are not supported.
     #[arg(long, short, value_name = "FILE")]
-    output: Option<PathBuf>,
+    out: Option<PathBuf>,
     /// The part of the playground to draw.
     #[arg(long, value_enum, default_value = "watch")]
     show: PictureContentArg,
@@ -124,7 +124,7 @@ enum BackgroundArg {
 
 impl RenderArgs {
     pub(crate) fn execute(&self, lang: Lang, out: &mut impl Write) -> Result<u8, CliError> {
-        output::check_paths(&[&self.scenario], &[("--out", self.output.as_deref())], lang)?;
+        output::check_paths(&[&self.scenario], &[("--out", self.out.as_deref())], lang)?;
         let is_png = self.is_png(lang)?;
         let is_story = self.story || self.panels;
         if (is_story || self.vary.is_some())
@@ -188,7 +188,7 @@ impl RenderArgs {
                  --from and --to."
             ))
         })?;
-        match &self.output {
+        match &self.out {
             None => out.write_all(text.as_bytes())?,
             Some(file) => {
                 let bytes = if is_png { pixels(&text, lang)? } else { text.into_bytes() };
@@ -210,7 +210,7 @@ impl RenderArgs {
                 break text;
             }
         };
-        if let Some(name) = self.output.as_ref().and_then(|path| path.file_name()) {
+        if let Some(name) = self.out.as_ref().and_then(|path| path.file_name()) {
             let element = file.iframe(&name.to_string_lossy());
             print_diagnostic(&said!(lang, "To show the file in a page, add: {element}", element));
         }
@@ -219,7 +219,7 @@ impl RenderArgs {
 
     /// Returns whether the output file is a PNG image. Fails if its extension implies a format that cannot be written.
     fn is_png(&self, lang: Lang) -> Result<bool, CliError> {
-        let Some(file) = &self.output else { return Ok(false) };
+        let Some(file) = &self.out else { return Ok(false) };
         let extension = file.extension().unwrap_or_default().to_string_lossy().to_lowercase();
         let is_animation = self.from.is_some() || self.story && !self.panels;
         match extension.as_str() {

@@ -116,7 +116,7 @@ pub(crate) struct Arguments {
     shard: Shard,
     /// Print a JSON object per run instead of a table. --mean and --merge always produce tables, so use --csv
     /// to get machine-readable output from them.
-    #[arg(long)]
+    #[arg(long, visible_alias = "json")]
     lines: bool,
     /// Print the table as CSV.
     #[arg(long, conflicts_with = "lines")]

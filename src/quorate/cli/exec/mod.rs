@@ -79,9 +79,6 @@ pub(super) struct ExecArgs {
     /// seconds or a fifth of the run, whichever is shorter.
     #[arg(long, value_name = "SECONDS", value_parser = time::parse_seconds, allow_negative_numbers = true)]
     nemesis_interval: Option<f64>,
-    /// Accepted for compatibility with Maelstrom command lines. Only lin-kv is supported.
-    #[arg(short, long, hide = true, default_value = "lin-kv")]
-    workload: String,
     /// The number of clients, such as 10, or a multiple of the number of nodes, such as 2n. The maximum is 32.
     /// If a scenario defines clients, it must have the same number.
     #[arg(long, value_name = "N", value_parser = Concurrency::parse, allow_negative_numbers = true)]
@@ -123,14 +120,6 @@ enum Nemesis {
 
 /// Runs the nodes, writes the recording and prints the verdict.
 pub(super) fn exec(options: &ExecArgs, lang: Lang, out: &mut impl Write) -> Result<u8, CliError> {
-    if options.workload != "lin-kv" {
-        let why = said!(
-            lang,
-            "`exec` supports only Maelstrom's lin-kv workload, not {other}.",
-            other = options.workload
-        );
-        return Err(CliError::Input(why));
-    }
     let conditions = ExecConfig::from_options(options, lang)?;
     output::check_output_paths(options, conditions.roster, lang)?;
     let interrupt = SignalGuard::catch()?;
