@@ -1,10 +1,14 @@
-//! Holds today's code against what users of a release have. See `README.md`.
+//! Checks that what the user docs show keeps working, and that what users stored opens. See `README.md`.
 
-mod anchors;
 mod command;
 mod lessons;
 mod numbers;
 mod stored;
+
+// `quorate find --test` wrote this test. It reproduces a failure, so `#[should_panic]` is added.
+#[path = "93f41aef/programs/exported.rs"]
+#[rustfmt::skip]
+mod exported;
 
 use crate::support::folders::listed;
 use serde::de::DeserializeOwned;

@@ -65,7 +65,7 @@ const SMOKE_TESTS: &str = "smoke_";
 const CORE_PACKAGE_ARGS: &[&str] =
     &["-p", "quorate-lab", "-p", "quorate-protocols", "-p", "quorate", "-p", "xtask"];
 const WORKSPACE_WITHOUT_TIKV_ARGS: &[&str] =
-    &["--workspace", "--exclude", "tikv-raft", "--exclude", "guests"];
+    &["--workspace", "--exclude", "tikv-raft", "--exclude", "released-tikv-raft", "--exclude", "guests"];
 
 /// A Cargo setting that optimises the root package for the slow tests, which repay the longer build.
 const OPTIMISE_ROOT_PACKAGE: &str = "profile.test.package.quorate.opt-level='z'";

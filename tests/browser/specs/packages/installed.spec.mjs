@@ -11,6 +11,7 @@ import { packNpm } from "../../../../.github/packages.mjs";
 import { GALLERY } from "../../support/digests.mjs";
 import { serveHost } from "../../support/hosts.mjs";
 import { expect, test } from "../../support/page.mjs";
+import { frozenProgram } from "../../support/released.mjs";
 import { DIST } from "../../support/server.mjs";
 
 const ROOT = fileURLToPath(new URL("../../../../", import.meta.url));
@@ -126,7 +127,7 @@ test("with the README's alias, a program that imports from \"quorate\" works unc
   } finally {
     registry.close();
   }
-  cpSync(join(ROOT, "tests/released/3aeb9aff/programs/npm.mts"), join(aliased, "npm.mts"));
+  writeFileSync(join(aliased, "npm.mts"), frozenProgram().replaceAll('from "quorate-playground"', 'from "quorate"'));
   await shell(`${TOOLS}/tsc --strict --target es2022 --module nodenext npm.mts && node npm.mjs`, aliased);
   expect(await shell(`npm run --silent quorate -- run ${SCENARIO} --digest`, aliased)).toBe(DIGEST);
 });

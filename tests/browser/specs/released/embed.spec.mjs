@@ -1,4 +1,4 @@
-// Pages that embed a release keep working: attributes, methods, events and messages.
+// Pages that follow the embedding reference keep working: attributes, methods, events and messages.
 
 import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
@@ -8,10 +8,10 @@ import { playhead, stage, traceOf, transport } from "../../support/steps.mjs";
 
 const RELEASES = new URL("../../../released/", import.meta.url);
 const frozen = (name) => JSON.parse(readFileSync(new URL(name, RELEASES), "utf8"));
-const MESSAGES = frozen("3aeb9aff/messages.json");
+const MESSAGES = frozen("93f41aef/embeds/frame.json");
 const LESSON = frozen("3aeb9aff/documents/own.lesson.json");
-const CLICKER = frozen("ea51be13/messages.json");
-const LIVE = frozen("65f35789/messages.json");
+const CLICKER = frozen("93f41aef/embeds/clicker.json");
+const LIVE = frozen("93f41aef/embeds/live.json");
 
 const framed = ({ frame }) => `<!DOCTYPE html><title>A frame</title>
   <script>heard = []; addEventListener("message", ({ data }) => heard.push(data));</script>
@@ -57,7 +57,7 @@ function asking(page) {
 
 test("attributes and code blocks choose the run and how it is shown", async ({ page, site }) => {
   await page.setViewportSize({ width: 1440, height: 2400 });
-  await page.goto(`${site}3aeb9aff/embed.html`);
+  await page.goto(`${site}93f41aef/embeds/article.html`);
   const [visible, file, named, block] = ["visible", "file", "named", "block"].map((id) => page.frameLocator(`#${id} iframe`));
   const get = (selector, name) => () => page.locator(selector).evaluate((run, name) => run[name], name);
 
@@ -146,7 +146,7 @@ test("a frame answers requests and reports events with all their fields", async 
 
 test("a run fits its box, steps, hands keys over, and opens other views and clusters", async ({ page, site }) => {
   await page.setViewportSize({ width: 1440, height: 3200 });
-  await page.goto(`${site}ea51be13/embed.html`);
+  await page.goto(`${site}93f41aef/embeds/talk.html`);
   const frames = ["fit", "keys", "sequence", "quorums", "cluster"].map((id) => page.frameLocator(`#${id} iframe`));
   for (const frame of frames) await traceOf(frame);
   const [fit, keys, sequence, quorums] = frames;
@@ -180,7 +180,7 @@ test("a frame steps through its story, takes an accent, and hands keys over", as
 
 test("a figure takes its control from attributes, from a code block or from its frame's address", async ({ page, site }) => {
   await page.setViewportSize({ width: 1440, height: 2400 });
-  await page.goto(`${site}01fed926/embed.html`);
+  await page.goto(`${site}93f41aef/embeds/figures.html`);
   for (const [frame, name, value] of [["#nodes iframe", "Servers", /^3\b/], ["#block iframe", "Votes", /^2\b/], ["#frame", "Crash", /^120\b/]]) {
     await expect(page.frameLocator(frame).getByRole("slider", { name })).toHaveAttribute("aria-valuetext", value);
   }
@@ -193,7 +193,7 @@ test("a figure takes its control from attributes, from a code block or from its 
 
 test("runs take captions, quorum groups, an excerpt, `live` and the script's defaults", async ({ page, site }) => {
   await page.setViewportSize({ width: 1440, height: 4000 });
-  await page.goto(`${site}65f35789/embed.html`);
+  await page.goto(`${site}93f41aef/embeds/essay.html`);
   const [captions, groups, excerpt] = ["captions", "groups", "excerpt"].map((id) => page.frameLocator(`#${id} iframe`));
   await expect(captions.locator("body")).toContainText("West holds only one of the three votes.");
   await expect(groups.getByRole("checkbox", { name: "group B: S3" })).toBeAttached();
@@ -209,7 +209,7 @@ test("runs take captions, quorum groups, an excerpt, `live` and the script's def
 
 test("a figure with `autoplay` plays without being asked", async ({ page, site }) => {
   await page.emulateMedia({ reducedMotion: "no-preference" });
-  await page.goto(`${site}65f35789/embed.html`);
+  await page.goto(`${site}93f41aef/embeds/essay.html`);
   await expect(page.locator("#autoplay")).toHaveJSProperty("paused", false);
 });
 

@@ -1,5 +1,0 @@
-//! The command and the page of Quorate, with this package's protocol.
-
-fn main() -> std::process::ExitCode {
-    quorate_kit::Playground::of::<first_value::Node>().run()
-}
