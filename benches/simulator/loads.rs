@@ -3,7 +3,7 @@
 use quorate::catalogue::{self, Entry};
 use quorate::check::Monitor;
 use quorate::explore::{self, Bounds, Constants, Explorer, Limits, System};
-use quorate::model::{NodeId, Protocol, SettingValue, Settings, Setup, Span, SpanRange, Time};
+use quorate::model::{NodeId, Protocol, SettingValue, Settings, Setup, Span, SpanRange, Time, Topology};
 use quorate::protocols::raft::{Config, Raft};
 use quorate::quorum::Rule;
 use quorate::scenario::Scenario;
@@ -76,7 +76,11 @@ fn bounded_raft() -> Call {
     Box::new(|_| {
         let bounds = Bounds { timeouts: 1, requests: 2, ..Bounds::USUAL };
         let settings = Settings::defaults(raft().spec.settings);
-        let system = catalogue::bounded(raft(), &Rule::majority(3, 2), &settings, bounds);
+        let system = catalogue::bounded(
+            raft(),
+            &Setup::new(&Rule::majority(3, 2), &Topology::default(), &settings),
+            bounds,
+        );
         explored(Box::new(system))
     })
 }
@@ -196,7 +200,7 @@ pub fn config(nodes: usize) -> Config {
     settings.set("election", SettingValue::Range(election));
     settings.set("heartbeat", SettingValue::Span(Span::ms(1)));
     settings.set("checkquorum", SettingValue::Switch(true));
-    Raft::configure(&Setup::new(&Rule::majority(nodes, 2), &settings))
+    Raft::configure(&Setup::new(&Rule::majority(nodes, 2), &Topology::default(), &settings))
 }
 
 fn raft() -> &'static Entry {

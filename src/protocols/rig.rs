@@ -10,7 +10,7 @@ use crate::check::{Monitor, Property};
 use crate::model::{
     ActiveConfiguration, Ballot, Command, Durable, Effects, Fact, Index, Input, Inspection, LocalTime,
     NodeId, NodeSet, Op, Outcome, Protocol, RegisterVersion, RequestId, Settings, Setup, SpanRange,
-    StepContext, TimerKind, Violation,
+    StepContext, TimerKind, Topology, Violation,
 };
 use crate::model::{CausalContext, ClientId, Key, Message, Value};
 use crate::quorum::Rule;
@@ -151,7 +151,8 @@ impl<P: Protocol> Rig<P> {
     ) -> Self {
         let mut settings = Settings::defaults(P::SPEC.settings);
         tune(&mut settings);
-        let mut config = P::configure(&Setup::new(&Rule::new(weights, thresholds), &settings));
+        let mut config =
+            P::configure(&Setup::new(&Rule::new(weights, thresholds), &Topology::default(), &settings));
         P::plan(&mut config, later);
         let mut effects_buffer = Effects::default();
         // Boot placeholder nodes and discard their effects. The restart below is the real start.
@@ -369,7 +370,8 @@ impl<P: Protocol> Rig<P> {
     /// files.
     pub fn set_weights(&mut self, weights: &[u8], thresholds: &[u32]) {
         self.cluster.rule = Rule::new(weights, thresholds);
-        let setup = Setup::new(&self.cluster.rule, &self.settings);
+        let topology = Topology::default();
+        let setup = Setup::new(&self.cluster.rule, &topology, &self.settings);
         self.config = P::configure(&Setup { began: Some(&self.initial_weights), ..setup });
     }
 

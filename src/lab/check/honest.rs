@@ -3,7 +3,7 @@
 
 use super::{Property, PropertyState};
 use crate::model::{
-    Ballot, Command, ForkEvidence, Index, Inspection, LocalTime, NodeId, NodeSet, PropertySpec,
+    Ballot, Command, ForkEvidence, Index, InitialNode, Inspection, LocalTime, NodeId, NodeSet, PropertySpec,
     RegisterVersion, Rule, SignedVote, Witness,
 };
 use crate::sim::{Nodes, ObservedStep};
@@ -88,6 +88,14 @@ impl Nodes for HonestNodesView<'_> {
 
     fn rule(&self) -> &Rule {
         self.all_nodes.rule()
+    }
+
+    fn arbiters(&self) -> NodeSet {
+        self.all_nodes.arbiters()
+    }
+
+    fn initial_states(&self) -> &[InitialNode] {
+        self.all_nodes.initial_states()
     }
 
     fn rule_of(&self, node: NodeId) -> Rule {

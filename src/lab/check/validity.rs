@@ -78,7 +78,7 @@ fn is_leader_generated(command: &Command) -> bool {
 
 /// Whether an acceptor held the command when the run began.
 fn was_initially_accepted(nodes: &dyn Nodes, command: &Command) -> bool {
-    nodes.rule().topology().initial_states.iter().any(|node| node.accepted_command() == Some(*command))
+    nodes.initial_states().iter().any(|node| node.accepted_command() == Some(*command))
 }
 
 impl Property for Validity {

@@ -5,7 +5,7 @@ use super::picture::{Card, Layout};
 use super::{
     Ballot, CausalContext, Command, Entry, Fact, Forgery, Index, Inspection, InspectorField, Key, LocalTime,
     Log, NodeId, NodeSet, Op, Outcome, QuorumProgress, RegisterVersion, RequestId, Rule, Settings,
-    SignedVote, SpanRange, Spec, StateCell, Term, Value, Weight, WritePath,
+    SignedVote, SpanRange, Spec, StateCell, Term, Topology, Value, Weight, WritePath,
 };
 use std::fmt::Debug;
 use std::hash::Hash;
@@ -101,7 +101,7 @@ pub trait Protocol: Clone + Debug + Eq + Hash + 'static {
     fn set_initial(&mut self, _nodes: &[super::InitialNode], _ctx: &mut StepContext<'_, Self>) {}
 
     /// Makes the node try to become leader immediately. This is called after the first start of the [initial
-    /// leader](super::Topology::leader).
+    /// leader](Topology::leader).
     fn lead(&mut self, _ctx: &mut StepContext<'_, Self>) {}
 
     /// Prepares for a clean shutdown. Afterwards, all writes are flushed, the messages that were waiting for them
@@ -271,11 +271,13 @@ pub struct ActiveConfiguration {
     pub next: Option<u8>,
 }
 
-/// The validated quorum rule and settings from which a protocol builds its configuration.
+/// The validated quorum rule, topology and settings from which a protocol builds its configuration.
 #[derive(Clone, Copy, Debug)]
 pub struct Setup<'a> {
     /// The weight of each node, and the threshold of each phase of the protocol.
     pub rule: &'a Rule,
+    /// The sites, and the node configuration that the protocol supports.
+    pub topology: &'a Topology,
     /// The protocol's settings and flaws.
     pub settings: &'a Settings,
     /// The run's original weights, if an operator has since edited the running cluster's configuration.
@@ -285,8 +287,8 @@ pub struct Setup<'a> {
 impl<'a> Setup<'a> {
     /// The set-up that a run begins with.
     #[must_use]
-    pub const fn new(rule: &'a Rule, settings: &'a Settings) -> Self {
-        Self { rule, settings, began: None }
+    pub const fn new(rule: &'a Rule, topology: &'a Topology, settings: &'a Settings) -> Self {
+        Self { rule, topology, settings, began: None }
     }
 
     /// Returns the weights that determine data placement. These are the initial weights, because changing the

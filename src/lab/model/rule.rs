@@ -1,6 +1,6 @@
 //! The quorum rule, which has a weight for each node and either a threshold or a quorum expression for each phase.
 
-use super::{Expr, NODES_MAX, NodeId, NodeSet, Topology, Weight};
+use super::{Expr, NODES_MAX, NodeId, NodeSet, Weight};
 use std::hint::select_unpredictable;
 use std::sync::Arc;
 
@@ -42,7 +42,6 @@ struct RuleInner {
     uniform_weight: Option<u8>,
     /// The new rule during joint consensus. Its quorums are required as well.
     joint_new_rule: Option<Rule>,
-    topology: Arc<Topology>,
     /// The Byzantine nodes that have a second instance (twin). Their twins have the highest node IDs, in this
     /// order, and a weight of 0.
     twinned_nodes: Box<[NodeId]>,
@@ -60,7 +59,7 @@ impl Rule {
         let thresholds = thresholds.iter().map(|&threshold| threshold.max(1)).collect();
         let total_weight = Weight(weights.iter().copied().map(u32::from).sum());
         let uniform_weight = weights.first().copied().filter(|first| weights.iter().all(|w| w == first));
-        let (phase_exprs, topology, twinned_nodes) = Default::default();
+        let (phase_exprs, twinned_nodes) = Default::default();
         let parts = RuleInner {
             weights,
             thresholds,
@@ -68,7 +67,6 @@ impl Rule {
             total_weight,
             uniform_weight,
             joint_new_rule: None,
-            topology,
             twinned_nodes,
         };
         Self { inner: Arc::new(parts) }
@@ -153,18 +151,6 @@ impl Rule {
             }
         }
         set
-    }
-
-    /// Returns a copy of the rule with the given sites and node configuration.
-    #[must_use]
-    pub fn with_topology(&self, topology: Topology) -> Self {
-        Self { inner: Arc::new(RuleInner { topology: Arc::new(topology), ..(*self.inner).clone() }) }
-    }
-
-    /// Returns the sites and node configuration, which do not affect what counts as a quorum.
-    #[must_use]
-    pub fn topology(&self) -> &Topology {
-        &self.inner.topology
     }
 
     /// A copy of the rule in which the given expressions decide their phases, instead of weights. The list

@@ -1,6 +1,6 @@
 //! The cluster's sites, and node configuration such as arbiters and election priorities.
 
-use super::{InitialNode, Lie, NodeId, NodeSet, Phase, SpanRange};
+use super::{NodeId, NodeSet, Phase, SpanRange};
 
 /// A node's default election priority.
 pub const DEFAULT_PRIORITY: u16 = 1;
@@ -25,9 +25,8 @@ pub struct Latency {
     pub delay: SpanRange,
 }
 
-/// The cluster's configuration apart from its votes. It is passed to the simulator in the [`Rule`](super::Rule).
+/// Where the nodes are, and how they are configured apart from their votes.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-#[non_exhaustive]
 pub struct Topology {
     /// The sites. Each node belongs to at most one.
     pub sites: Vec<Site>,
@@ -39,19 +38,9 @@ pub struct Topology {
     pub priorities: Vec<u16>,
     /// The initial leader.
     pub leader: Option<NodeId>,
-    /// The false messages and replies of Byzantine nodes and their twins.
-    pub lies: Vec<Lie>,
-    /// Whether simulated clients write the values `a`, `b`, `c` and so on without skipping the values that are
-    /// reserved for manual requests.
-    #[doc(hidden)]
-    pub writes_consecutive_values: bool,
-    /// The starting state of every node. It is empty if the scenario specifies nothing beyond the logs.
-    #[doc(hidden)]
-    pub initial_states: Vec<InitialNode>,
 }
 
-/// The features of a [`Topology`] that a protocol supports. The simulator itself handles sites, latencies, clean
-/// shutdowns and Byzantine behaviour.
+/// The features of a [`Topology`] that a protocol supports. The simulator itself handles sites and latencies.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct TopologySupport {

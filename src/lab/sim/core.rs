@@ -93,7 +93,7 @@ impl SimCore {
     ) -> Self {
         let nodes = plan.rule.nodes();
         let clock = |node: usize| plan.clocks.get(node).copied().unwrap_or_default();
-        let writers = plan.clients.len() as u32 + u32::from(!plan.rule.topology().writes_consecutive_values);
+        let writers = plan.clients.len() as u32 + u32::from(!plan.consecutive_values);
         // Add an extra client for manual requests.
         let manual_client = ClientPlan { limit: Some(0), ..ClientPlan::default() };
         let plans = plan.clients.iter().cloned().chain([manual_client]).enumerate();

@@ -18,7 +18,7 @@ pub(super) struct LinkDelays {
 
 impl LinkDelays {
     pub(super) fn new(plan: &Plan) -> Self {
-        let node_count = if plan.rule.topology().latencies.is_empty() { 0 } else { plan.rule.nodes() };
+        let node_count = if plan.topology.latencies.is_empty() { 0 } else { plan.rule.nodes() };
         let link =
             |place: usize| plan.link_delay(NodeId::at(place / node_count), NodeId::at(place % node_count));
         Self { node_count, delays: (0..node_count * node_count).map(link).collect() }
@@ -36,7 +36,7 @@ impl Plan {
     /// add to it.
     #[must_use]
     pub fn link_delay(&self, from: NodeId, to: NodeId) -> Delay {
-        let (topology, usual) = (self.rule.topology(), &self.network.delay);
+        let (topology, usual) = (&self.topology, &self.network.delay);
         let Some((one, other)) = topology.site_of(from).zip(topology.site_of(to)) else {
             return usual.clone();
         };
@@ -52,7 +52,7 @@ impl Plan {
     /// Returns the minimum and maximum delay of a message between any two nodes, across all sites.
     #[must_use]
     pub fn delay_bounds(&self) -> (Span, Span) {
-        let latencies = self.rule.topology().latencies.iter();
+        let latencies = self.topology.latencies.iter();
         latencies.fold(self.network.bounds(), |(least, most), latency| {
             (least.min(latency.delay.least).min(INTRA_SITE_DELAY.bounds().0), most.max(latency.delay.most))
         })
@@ -61,7 +61,7 @@ impl Plan {
     /// Returns a rarely exceeded message delay for the slowest link and kind of message. See
     /// [`Delay::seldom_exceeded`].
     pub(super) fn tail_delay(&self, hardly: bool) -> Span {
-        let latencies = self.rule.topology().latencies.iter();
+        let latencies = self.topology.latencies.iter();
         latencies.fold(self.network.seldom_exceeded(hardly), |most, latency| most.max(latency.delay.most))
     }
 }

@@ -2,9 +2,9 @@
 
 use super::clients::Operation;
 use crate::model::{
-    Ballot, Command, Entry, ForkEvidence, InconclusivePeriod, Index, Inspection, LocalTime, MissedDeadline,
-    NodeId, NodeSet, PropertyResult, PropertySpec, RegisterVersion, RequestId, SignedVote, Span, Time, Value,
-    Violation,
+    Ballot, Command, Entry, ForkEvidence, InconclusivePeriod, Index, InitialNode, Inspection, LocalTime,
+    MissedDeadline, NodeId, NodeSet, PropertyResult, PropertySpec, RegisterVersion, RequestId, SignedVote,
+    Span, Time, Value, Violation,
 };
 use crate::quorum::{Phase, Rule};
 
@@ -66,6 +66,14 @@ pub trait Nodes {
     }
     /// The quorum rule in the nodes' configuration at this moment.
     fn rule(&self) -> &Rule;
+    /// The nodes that vote, hold no data and never lead.
+    fn arbiters(&self) -> NodeSet {
+        NodeSet::EMPTY
+    }
+    /// The starting state of every node, or nothing if the run specifies none beyond the logs.
+    fn initial_states(&self) -> &[InitialNode] {
+        &[]
+    }
     /// The quorum rule that a node uses. It may know of a change that others do not know of yet.
     fn rule_of(&self, _node: NodeId) -> Rule {
         self.rule().clone()

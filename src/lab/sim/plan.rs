@@ -6,7 +6,7 @@ use super::clock::Clock;
 use super::delay::Delay;
 use super::fault::{Fault, FaultKind, Shutdown};
 use super::manual_action::ManualAction;
-use crate::model::{NodeSet, Span, Term, Time};
+use crate::model::{InitialNode, Lie, NodeSet, Settings, Setup, Span, Term, Time, Topology};
 use crate::quorum::Rule;
 
 /// The number of sequential messages between nodes that answering a request, or meeting another liveness goal, may
@@ -18,6 +18,8 @@ const MESSAGE_HOPS_MAX: u64 = 12;
 pub struct Plan {
     /// The quorum rule at the start; it also gives the number of nodes.
     pub rule: Rule,
+    /// The sites, and the node configuration that the protocol supports.
+    pub topology: Topology,
     /// The seed of all random numbers.
     pub seed: u64,
     /// The links between nodes.
@@ -29,6 +31,10 @@ pub struct Plan {
     /// The terms of each node's initial log entries, if the protocol has a log. Nodes beyond the end of the list
     /// start with an empty log.
     pub logs: Vec<Vec<Term>>,
+    /// The starting state of every node. It is empty if the scenario specifies nothing beyond the logs.
+    pub initial_states: Vec<InitialNode>,
+    /// The false messages and replies of Byzantine nodes and their twins.
+    pub lies: Vec<Lie>,
     /// The faults, all of which are enabled. See also [`Self::effective_faults`].
     pub faults: Vec<Fault>,
     /// The manual actions.
@@ -37,6 +43,9 @@ pub struct Plan {
     pub changes: Vec<PlannedReconfiguration>,
     /// The clients and their requests.
     pub clients: Vec<ClientPlan>,
+    /// Whether clients write the values `a`, `b`, `c` and so on without skipping the values that are reserved for
+    /// manual requests.
+    pub consecutive_values: bool,
     /// Whether timers only fire manually. If so, clients also never retry or follow redirects.
     pub timers_by_hand: bool,
 }
@@ -231,6 +240,21 @@ impl Plan {
         Span(wait.0.saturating_add(links))
     }
 
+    /// Returns the set-up at the start of the run. Its rule includes any twins.
+    #[must_use]
+    pub const fn setup<'a>(&'a self, settings: &'a Settings) -> Setup<'a> {
+        Setup::new(&self.rule, &self.topology, settings)
+    }
+
+    /// Returns whether two plans start with the same nodes, which are configured alike and tell the same lies.
+    pub(super) fn has_same_cluster(&self, other: &Self) -> bool {
+        self.rule == other.rule
+            && self.topology == other.topology
+            && self.initial_states == other.initial_states
+            && self.lies == other.lies
+            && self.consecutive_values == other.consecutive_values
+    }
+
     /// Returns the quorum rule at an index, where 0 is the initial rule and the planned changes start at 1.
     #[must_use]
     pub fn rule_at(&self, place: u8) -> &Rule {
@@ -243,15 +267,19 @@ impl Plan {
     pub fn calm(rule: Rule, seed: u64) -> Self {
         Self {
             rule,
+            topology: Topology::default(),
             seed,
             network: Network::default(),
             disk: Delay::NONE,
             clocks: Vec::new(),
             logs: Vec::new(),
+            initial_states: Vec::new(),
+            lies: Vec::new(),
             faults: Vec::new(),
             manual_actions: Vec::new(),
             changes: Vec::new(),
             clients: Vec::new(),
+            consecutive_values: false,
             timers_by_hand: false,
         }
     }

@@ -91,7 +91,7 @@ impl<P: Protocol> World<P> {
         let mut out = Effects::default();
         let latest = core.plan.logs.iter().flatten().copied().max();
         let identity = |node| core.plan.rule.identity(node);
-        let initial = core.plan.rule.topology().initial_states.clone();
+        let initial = core.plan.initial_states.clone();
         let with_log = |node: NodeId| {
             let term = initial.get(identity(node).index()).map(|own| own.term).or(latest);
             match (P::Durable::WITH_LOG, term) {
@@ -157,7 +157,7 @@ impl<P: Protocol> World<P> {
                     recorder.as_deref_mut(),
                 );
             }
-            if world.core.plan.rule.topology().leader == Some(world.original_node_id(node)) {
+            if world.core.plan.topology.leader == Some(world.original_node_id(node)) {
                 world.step_without_input(node, P::lead, recorder.as_deref_mut());
             }
         }

@@ -70,8 +70,8 @@ fn render_durability_note(part: &SetupSectionProps) -> Html {
     // A fault that voids the guarantee cannot necessarily lose a write, because every server may hold every write.
     let is_lost =
         |session: &Session| session.run().violations().iter().any(|one| one.property.id == WRITES_KEPT);
-    let can_lose =
-        never.is_some() || unmet(&Plan::calm(plan.rule.clone(), 0)).is_some() || host.read(is_lost);
+    let calm = Plan { topology: plan.topology.clone(), ..Plan::calm(plan.rule.clone(), 0) };
+    let can_lose = never.is_some() || unmet(&calm).is_some() || host.read(is_lost);
     let warning = if can_lose { words::CAN_BE_LOST } else { words::NOT_PROMISED_KEPT };
     let (class, text) = match (scenario.ignored_setup().or_else(|| scenario.settings_warning()), why) {
         (Some(objection), _) => ("bad", objection.sentence(lang).replace('`', "")),

@@ -28,7 +28,7 @@ use crate::locking;
 use crate::machines::{MachineKind, MachineSetup};
 use crate::model::{
     Durable, NodeId, PredictedMetric, PropertyKind, PropertySpec, Protocol, SettingValue, Settings, Setup,
-    Span, Spec, Text, Time, TopologySupport, Witness,
+    Span, Spec, Text, Time, Topology, TopologySupport, Witness,
 };
 use crate::quorum::Rule;
 use crate::sim::{
@@ -209,8 +209,7 @@ pub type PredictedMetricsFn = fn(&Setup<'_>, &dyn SimulatedRun) -> Vec<Predicted
 
 /// Builds the system that the model checker explores from a quorum rule, settings, properties, a linearizability
 /// model and bounds.
-type BoundedSystemBuilder =
-    fn(&Rule, &Settings, Vec<Box<dyn Property>>, Option<Model>, Bounds) -> BoundedSystem;
+type BoundedSystemBuilder = fn(&Setup<'_>, Vec<Box<dyn Property>>, Option<Model>, Bounds) -> BoundedSystem;
 
 /// Embeds a protocol's scenario files, given a name prefix, a folder relative to the source file and the scenario
 /// names.
@@ -263,7 +262,7 @@ impl Entry {
     #[must_use]
     pub fn model_in(&self, settings: &Settings, plan: &Plan, end: Time) -> Option<Model> {
         // The history lacks the writes of values that were accepted before the run.
-        if plan.rule.topology().initial_states.iter().any(|node| node.accepted.is_some()) {
+        if plan.initial_states.iter().any(|node| node.accepted.is_some()) {
             return None;
         }
         self.model_for_leases(settings, lease_outlasts_run(MachineSetup::of(settings).lease, plan, end))
@@ -320,7 +319,11 @@ impl Entry {
     #[must_use]
     pub fn property_specs(&self) -> Vec<(PropertyKind, &'static PropertySpec)> {
         let settings = Settings::defaults(self.spec.settings);
-        let goals = (self.goals)(&Setup::new(&Rule::majority(1, self.spec.phases.len()), &settings));
+        let goals = (self.goals)(&Setup::new(
+            &Rule::majority(1, self.spec.phases.len()),
+            &Topology::default(),
+            &settings,
+        ));
         let always = (self.properties)();
         let always = always.iter().map(|property| (PropertyKind::Always, property.word()));
         let always = always.chain(self.model.map(|_| (PropertyKind::Always, &LINEARIZABLE)));
@@ -353,10 +356,10 @@ pub fn open(entry: &'static Entry, plan: Plan, settings: &Settings, end: Time) -
 
 /// Builds a bounded system from a protocol and its properties, as input for an [`Explorer`](crate::explore::Explorer).
 #[must_use]
-pub fn bounded(entry: &'static Entry, rule: &Rule, settings: &Settings, bounds: Bounds) -> BoundedSystem {
+pub fn bounded(entry: &'static Entry, setup: &Setup<'_>, bounds: Bounds) -> BoundedSystem {
     let place = ENTRIES.iter().position(|known| known == entry).unwrap_or_default();
     let explore = entry.third_party.map_or(EXPLORE[place], |guest| guest.build_bounded_system);
-    explore(rule, settings, (entry.properties)(), entry.model_for_leases(settings, false), bounds)
+    explore(setup, (entry.properties)(), entry.model_for_leases(setup.settings, false), bounds)
 }
 
 fn start_run<P: Protocol>(
@@ -367,7 +370,7 @@ fn start_run<P: Protocol>(
 ) -> Box<dyn SimulatedRun> {
     // A protocol knows nothing of twins.
     let rule = plan.rule.with_twins(&[]);
-    let setup = Setup::new(&rule, settings);
+    let setup = Setup::new(&rule, &plan.topology, settings);
     let (config, later) = build_configs::<P>(&setup, &plan);
     let mut goals = (entry.goals)(&setup);
     if let Some(extend) = entry.extend_deadlines_for_clocks {

@@ -96,7 +96,7 @@ impl Electorate {
     pub(super) fn from_setup(setup: &Setup<'_>) -> Self {
         Self {
             rule: setup.rule.clone(),
-            arbiters: setup.rule.topology().arbiters,
+            arbiters: setup.topology.arbiters,
             tie_breaker: Set::of(setup.settings).tie_breaker,
             half_is_enough: Flaws::of(setup.settings).half_is_enough,
         }

@@ -6,7 +6,8 @@ use super::messages::Message;
 use super::properties::PrimaryChain;
 use super::{DynamicVoting, FormationStage, Office, SPEC, Timer};
 use crate::model::{
-    Ballot, Index, Key, NodeId, NodeSet, Op, Outcome, SettingValue, Settings, Setup, Span, Value, Weight,
+    Ballot, Index, Key, NodeId, NodeSet, Op, Outcome, SettingValue, Settings, Setup, Span, Topology, Value,
+    Weight,
 };
 use crate::quorum::Rule;
 use crate::rig::invariants::{assert_corruptions_detected, run_with_byzantine_nodes};
@@ -22,7 +23,7 @@ fn set(numbers: &[u8]) -> NodeSet {
 fn electorate(weights: &[u8], tie_breaker: bool) -> Electorate {
     let mut settings = Settings::defaults(SPEC.settings);
     settings.set("tie-breaker", SettingValue::Switch(tie_breaker));
-    Electorate::from_setup(&Setup::new(&Rule::new(weights, &[]), &settings))
+    Electorate::from_setup(&Setup::new(&Rule::new(weights, &[]), &Topology::default(), &settings))
 }
 
 /// A cluster that has formed its first primary component.

@@ -63,7 +63,7 @@ impl<S> Config<S> {
         controllers: usize,
         shipping: LogShippingConfig,
     ) -> Self {
-        let (nodes, topology) = (setup.rule.nodes(), setup.rule.topology());
+        let (nodes, topology) = (setup.rule.nodes(), setup.topology);
         let servers = NodeSet::full(nodes.saturating_sub(controllers).max(1));
         let mut overrides = BTreeMap::new();
         for (value, id, own) in setup.settings.write_overrides() {

@@ -5,7 +5,7 @@ use super::{Accepted, Durable, Learn, Message, Nack, PREPARE, Paxos, Prepare, Pr
 use crate::check::Monitor;
 use crate::model::{
     Ballot, ClientId, Command, Effects, Inspection, Key, LocalTime, NodeId, Op, Outcome, Protocol, RequestId,
-    SettingValue, Settings, Setup, Span, SpanRange, Time, Value,
+    SettingValue, Settings, Setup, Span, SpanRange, Time, Topology, Value,
 };
 use crate::quorum::Rule;
 use crate::rig::{Rig, properties, s, write};
@@ -442,7 +442,7 @@ fn flaw_counts_across_ballots() {
     }
     assert_eq!(rig.violated_properties(), ["chosen-stable"]);
     let setup = Settings::defaults(Paxos::SPEC.settings);
-    let config = Paxos::configure(&Setup::new(&Rule::majority(3, 2), &setup));
+    let config = Paxos::configure(&Setup::new(&Rule::majority(3, 2), &Topology::default(), &setup));
     let (mut learner, mut out) = (Learner::default(), Effects::default());
     let ctx = &mut StepContext { me: s(1), config: &config, now: LocalTime(0), out: &mut out };
     for (from, round) in [(2, 1), (3, 2)] {
@@ -499,7 +499,7 @@ fn odd_input_is_said_and_changes_nothing() {
 #[test]
 fn storms_over_slow_disks_break_nothing() {
     let settings = Settings::defaults(Paxos::SPEC.settings);
-    let config = Paxos::configure(&Setup::new(&Rule::majority(3, 2), &settings));
+    let config = Paxos::configure(&Setup::new(&Rule::majority(3, 2), &Topology::default(), &settings));
     let config = Arc::new(config);
     let client = |node| ClientPlan { limit: Some(1), target: Some(s(node)), ..ClientPlan::default() };
     for seed in 0..500 {

@@ -3,7 +3,7 @@
 use super::reads::LeaderReadMode;
 use super::spec::{COMMIT, ChangesBy, ELECT, Flaws, ReadsBy, Set};
 use crate::machines::MachineSetup;
-use crate::model::{ActiveConfiguration, NodeId, NodeSet, Setup, Span, SpanRange};
+use crate::model::{ActiveConfiguration, NodeId, NodeSet, Setup, Span, SpanRange, Topology};
 use crate::quorum::{Rule, find_disjoint_quorums};
 use std::sync::{Arc, OnceLock};
 
@@ -14,10 +14,8 @@ pub struct Config {
     pub rule: Rule,
     /// The members of this Raft group. Other groups may replicate their own logs.
     pub servers: NodeSet,
-    /// The servers that vote but receive no log entries.
-    pub(super) arbiters: NodeSet,
-    /// Whether any server has an explicit election priority.
-    pub(super) has_priorities: bool,
+    /// The election priorities, and the arbiters, which vote but receive no log entries.
+    pub(super) topology: Topology,
     /// The number of additional cluster configurations (weights and quorum thresholds) that the scenario may switch to.
     pub changes: u8,
     /// The joint quorum rule for each pair of configurations, which requires a quorum of both. A configuration
@@ -59,8 +57,7 @@ impl Config {
         Self {
             rule: setup.rule.clone(),
             servers: NodeSet::full(setup.rule.nodes()),
-            arbiters: setup.rule.topology().arbiters,
-            has_priorities: !setup.rule.topology().priorities.is_empty(),
+            topology: setup.topology.clone(),
             changes: 0,
             joint_rules: Arc::new([]),
             quorum_overlap_cache: Arc::new([]),

@@ -84,7 +84,7 @@ impl Listed for Raft {
                 let set = Set::of(setup.settings);
                 let election = set.election.most.0;
                 let (heartbeat, checks_quorum) = (set.heartbeat.0, set.checkquorum);
-                let everybody = NodeSet::full(setup.rule.nodes()).minus(setup.rule.topology().arbiters);
+                let everybody = NodeSet::full(setup.rule.nodes()).minus(setup.topology.arbiters);
                 let torn =
                     text!("torn", "Raft does not guarantee progress during a one-way or partial partition.");
                 let ground = ProgressRequirements { torn: Some(torn), ..PROGRESS_REQUIREMENTS };

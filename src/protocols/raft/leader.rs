@@ -74,7 +74,7 @@ impl Raft {
         for to in leader.probing.iter() {
             leader.probe(server, ctx, to);
         }
-        for to in ctx.config.arbiters.iter() {
+        for to in ctx.config.topology.arbiters.iter() {
             leader.send_heartbeat(server, ctx, to);
         }
         self.role = Role::Leader(leader);
@@ -100,13 +100,14 @@ fn start_leader_timers(ctx: &mut StepContext<'_>) {
 impl Leader {
     fn new(server: &Server, config: &Config, voters: NodeSet) -> Self {
         let (nodes, log) = (config.rule.nodes(), &server.durable.log);
-        let first = |node| if config.arbiters.contains(node) { Index(1) } else { log.last_index() + 1 };
+        let first =
+            |node| if config.topology.arbiters.contains(node) { Index(1) } else { log.last_index() + 1 };
         Self {
             next_index: NodeId::all(nodes).map(first).collect(),
             match_index: vec![Index(0); nodes],
             expected_ack_index: vec![Index(0); nodes],
             in_flight_limit: vec![IN_FLIGHT_ENTRIES_MAX; nodes],
-            probing: config.others(server.me).collect::<NodeSet>().minus(config.arbiters),
+            probing: config.others(server.me).collect::<NodeSet>().minus(config.topology.arbiters),
             recently_active: NodeSet::EMPTY,
             may_lack_term: match config.set.stalled_leader {
                 StalledLeader::Hangs => config.servers.minus(voters),
@@ -245,7 +246,7 @@ impl Leader {
         if from == ctx.me {
             return self.maybe_commit(server, ctx);
         }
-        if ctx.config.has_priorities {
+        if !ctx.config.topology.priorities.is_empty() {
             self.maybe_transfer_by_priority(server, ctx, from);
         }
         self.maybe_send_timeout_now(server, ctx);
@@ -310,7 +311,7 @@ impl Leader {
 
     /// Sends new entries to a follower without waiting for replies (pipelining).
     fn send_new_entries(&mut self, server: &Server, ctx: &mut StepContext<'_>, to: NodeId) {
-        if ctx.config.arbiters.contains(to) {
+        if ctx.config.topology.arbiters.contains(to) {
             return;
         }
         let (peer, log) = (to.index(), &server.durable.log);
@@ -365,7 +366,7 @@ impl Leader {
 
     /// Sends a heartbeat whose previous index is the follower's match index, or the guessed index while probing.
     fn send_heartbeat(&mut self, server: &Server, ctx: &mut StepContext<'_>, to: NodeId) {
-        if ctx.config.arbiters.contains(to) {
+        if ctx.config.topology.arbiters.contains(to) {
             // The empty log matches every other.
             self.send_append(server, ctx, to, Index(1), 0);
             return;
@@ -478,7 +479,7 @@ impl Leader {
         let (term, rule) = (server.term(), server.quorum_rule(ctx.config));
         let heard = std::mem::take(&mut self.recently_active).or(NodeSet::only(ctx.me));
         // With arbiters, a leader stays as long as it could be elected, as in MongoDB.
-        let phase = if ctx.config.arbiters.is_empty() { COMMIT } else { ELECT };
+        let phase = if ctx.config.topology.arbiters.is_empty() { COMMIT } else { ELECT };
         let (weight, threshold) = rule.count(phase, heard);
         if rule.is_quorum(phase, heard) {
             ctx.because(Why::KeepLeading { term, weight, threshold });
@@ -515,7 +516,7 @@ impl Leader {
     pub(super) fn min_match_index(&self, config: &Config) -> Index {
         config
             .servers
-            .minus(config.arbiters)
+            .minus(config.topology.arbiters)
             .iter()
             .map(|node| self.match_index(node))
             .min()

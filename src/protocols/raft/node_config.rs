@@ -45,12 +45,12 @@ pub(super) const RULE_DESCRIPTIONS: &[RuleSpec] = &{
 
 impl Config {
     pub(super) fn may_lead(&self, node: NodeId) -> bool {
-        self.rule.topology().priority(node) > 0
+        self.topology.priority(node) > 0
     }
 
     /// Returns the reason why an ineligible server does not stand for election: it is an arbiter or has priority 0.
     pub(super) fn ineligibility_reason(&self, node: NodeId) -> NodeConfigWhy {
-        if self.arbiters.contains(node) {
+        if self.topology.arbiters.contains(node) {
             NodeConfigWhy::StayArbiter {}
         } else {
             NodeConfigWhy::StayPassive {}
@@ -88,9 +88,7 @@ impl Leader {
     pub(super) fn choose_transfer_target(&self, server: &Server, config: &Config) -> Option<NodeId> {
         let others = server.quorum_rule(config).voters().minus(NodeSet::only(server.me));
         let able = others.iter().filter(|node| config.may_lead(*node));
-        able.max_by_key(|node| {
-            (self.match_index(*node), config.rule.topology().priority(*node), Reverse(*node))
-        })
+        able.max_by_key(|node| (self.match_index(*node), config.topology.priority(*node), Reverse(*node)))
     }
 
     /// Transfers leadership to a follower that has just replied, if it has a higher priority and all committed entries.
@@ -100,7 +98,7 @@ impl Leader {
         ctx: &mut StepContext<'_>,
         to: NodeId,
     ) {
-        let topology = ctx.config.rule.topology();
+        let topology = &ctx.config.topology;
         if topology.priority(to) > topology.priority(ctx.me)
             && self.transfer.is_none()
             && server.has_committed_in_term()

@@ -82,7 +82,7 @@ fn explain_stall(nodes: &dyn Nodes, checks_quorum: bool) -> Option<(Text, NodeSe
         return None;
     }
     // With arbiters, CheckQuorum keeps a leader that could still be elected.
-    let text = if !nodes.rule().topology().arbiters.is_empty() && hubs.contains(leader) {
+    let text = if !nodes.arbiters().is_empty() && hubs.contains(leader) {
         text!(
             "{who} can reach enough voters to remain the leader, but not enough data-bearing servers to \
              commit."

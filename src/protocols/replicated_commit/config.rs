@@ -38,7 +38,7 @@ impl Config {
         let shard = |(place, nodes): (u8, &NodeSet)| {
             let part = rule.restricted_to(*nodes);
             let partition = ShardPlacement { place, count, nodes: *nodes, heads };
-            let mut raft = Raft::configure(&Setup::new(&part, &inner));
+            let mut raft = Raft::configure(&Setup::new(&part, setup.topology, &inner));
             raft.servers = *nodes;
             raft.machine = MachineSetup { kind: MachineKind::Shard, partition, ..raft.machine };
             raft

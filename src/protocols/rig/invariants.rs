@@ -56,15 +56,15 @@ fn byzantine_plan<P: Protocol>(threshold: u32, seed: u64) -> Plan {
     let byzantine_nodes: Vec<NodeId> =
         (0..=seed as usize % 2).map(|next| NodeId::at((seed as usize / 2 + next) % 4)).collect();
     let rule = Rule::new(&[1; 4], &vec![threshold; P::SPEC.phases.len()]).with_twins(&byzantine_nodes);
-    let (mut topology, all) = (rule.topology().clone(), NodeSet::full(rule.nodes()));
+    let (mut lies, all) = (Vec::new(), NodeSet::full(rule.nodes()));
     let passed_on = P::SPEC.byzantine.map_or(&[][..], |byzantine| byzantine.passed_on);
     for kind in P::SPEC.messages.iter().map(|word| word.name).filter(|kind| !passed_on.contains(kind)) {
         for (from, to) in rule.liars().iter().flat_map(|from| all.iter().map(move |to| (from, to))) {
             let how = Forgery::NAMED[rng.below(3)].1;
-            topology.lies.push(Lie::Message { from, to, kind, nth: 1 + rng.below(3) as u32, how });
+            lies.push(Lie::Message { from, to, kind, nth: 1 + rng.below(3) as u32, how });
         }
     }
-    let mut plan = Plan::calm(rule.with_topology(topology), seed);
+    let mut plan = Plan { lies, ..Plan::calm(rule.clone(), seed) };
     (plan.disk, plan.network.duplicate_ppm) = (Delay::Constant(2_000), 50_000);
     plan.clients = vec![ClientPlan::default(); 2];
     for start in (0..2_000).step_by(500) {

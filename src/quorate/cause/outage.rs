@@ -140,7 +140,7 @@ impl RunExplainer<'_> {
             .filter(|failed| successor.is_none() || failed.ending != Ending::Open);
         // Over slow links, a round that blames no fault only shows a symptom.
         if let Some(failed) = failed.filter(|failed| slow_links.is_none() || !failed.faults().is_empty()) {
-            let topology = self.cluster.rule().topology();
+            let topology = &self.cluster.plan().topology;
             let never_stands = failed.obstacles.iter().find(|(node, own)| {
                 matches!(own, Obstacle::Refused(_))
                     && topology.priority(*node) == 0

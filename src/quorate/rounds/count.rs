@@ -252,7 +252,7 @@ impl<'a> RoundReader<'a> {
             RequiredReplies::WritePath => {
                 // A write is acknowledged in the step that removes the last missing replica from the path.
                 let path = self.write_path(node, result == RoundResult::Won);
-                let all = path.participants.minus(rule.topology().arbiters);
+                let all = path.participants.minus(self.run.plan().topology.arbiters);
                 if all.is_empty() {
                     let replicas =
                         path.required_replicas.0.or(asked().map(|(_, message)| message.to).collect());

@@ -32,7 +32,7 @@ impl Scenario {
         let rule = self.rule();
         let mut layout = match &self.recording {
             Some(recording) => recording.layout.clone(),
-            None => self.entry.layout(&Setup::new(&rule, &self.settings)),
+            None => self.entry.layout(&Setup::new(&rule, &self.topology(), &self.settings)),
         };
         if self.recording.is_none() {
             layout.names = self.names.iter().take(self.weights.len()).cloned().collect();

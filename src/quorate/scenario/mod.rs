@@ -304,9 +304,9 @@ impl Scenario {
         self.build_full_rule(&self.votes())
     }
 
-    /// Extends a rule of weights and thresholds with the scenario's quorum system, sites and node configuration.
+    /// Extends a rule of weights and thresholds with the scenario's quorum system and arbiters.
     fn build_full_rule(&self, votes: &Rule) -> Rule {
-        self.attach_topology(match &self.quorums {
+        self.exclude_arbiters(match &self.quorums {
             Some(quorums) => votes.with(quorums.of_phases(self.spec())),
             None => votes.clone(),
         })
@@ -328,28 +328,27 @@ impl Scenario {
     #[must_use]
     pub fn plan(&self) -> Plan {
         let late = format::document::READERS.get().filter(|_| self.has_starting_state());
-        let (logs, initial) =
+        let (logs, initial_states) =
             late.map_or_else(|| (self.logs.clone(), Vec::new()), |late| (late.initial_state)(self));
-        let of_run = |votes: &Rule| {
-            let rule = self.build_full_rule(votes);
-            let mut topology = rule.topology().clone();
-            topology.initial_states.clone_from(&initial);
-            rule.with_topology(topology).with_twins(&self.twins)
-        };
+        let of_run = |votes: &Rule| self.build_full_rule(votes).with_twins(&self.twins);
         let kept = |change: &PlannedReconfiguration| PlannedReconfiguration {
             rule: of_run(&change.rule),
             ..change.clone()
         };
         Plan {
+            topology: self.topology(),
             network: self.network.clone(),
             disk: self.disk.clone(),
             clocks: self.clocks.clone(),
             logs,
+            initial_states,
+            lies: self.lies.clone(),
             faults: self.faults.iter().filter(|fault| fault.enabled).cloned().collect(),
             manual_actions: self.manual_actions.clone(),
             changes: self.changes.iter().map(kept).collect(),
             timers_by_hand: self.timers_by_hand,
             clients: self.clients.clone(),
+            consecutive_values: self.consecutive_values,
             ..Plan::calm(of_run(&self.votes()), self.seed)
         }
     }
@@ -365,7 +364,7 @@ impl Scenario {
     #[doc(hidden)]
     #[must_use]
     pub fn settings_warning(&self) -> Option<Witness> {
-        self.entry.setup_warning?(&Setup::new(&self.rule(), &self.settings))
+        self.entry.setup_warning?(&Setup::new(&self.rule(), &self.topology(), &self.settings))
     }
 
     /// The quorum rules of the run: a single one for all nodes, or one per group, in which nodes outside the
@@ -373,7 +372,7 @@ impl Scenario {
     #[must_use]
     pub fn rules(&self) -> Vec<Rule> {
         let rule = self.rule();
-        let groups = self.entry.groups(&Setup::new(&rule, &self.settings));
+        let groups = self.entry.groups(&Setup::new(&rule, &self.topology(), &self.settings));
         if groups.is_empty() { vec![rule] } else { groups }
     }
 
@@ -389,8 +388,8 @@ impl Scenario {
     /// Returns the metrics that theory predicts for this configuration, with the values measured so far in `run`.
     #[must_use]
     pub fn figures(&self, run: &dyn SimulatedRun) -> Vec<PredictedMetric> {
-        let rule = self.rule();
-        let setup = Setup::new(&rule, &self.settings);
+        let (rule, topology) = (self.rule(), self.topology());
+        let setup = Setup::new(&rule, &topology, &self.settings);
         self.entry.figures.map_or_else(Vec::new, |of| of(&setup, run))
     }
 }

@@ -25,25 +25,29 @@ pub(crate) fn resolve_node_or_site(id: NodeId, sites: &[Site]) -> NodeSet {
 }
 
 impl Scenario {
-    /// Adds the sites, and the node configuration that the protocol supports, to a quorum rule.
-    pub(super) fn attach_topology(&self, rule: Rule) -> Rule {
-        let (support, mut topology) = (self.entry.heeds, Topology::default());
-        topology.sites.clone_from(&self.sites);
-        topology.latencies.clone_from(&self.latencies);
-        topology.lies.clone_from(&self.lies);
-        topology.writes_consecutive_values = self.consecutive_values;
-        topology.leader = self.leader.filter(|_| support.leader);
-        if support.priorities {
-            topology.priorities.clone_from(&self.priorities);
+    /// Returns the sites, and the node configuration that the protocol supports.
+    #[must_use]
+    pub fn topology(&self) -> Topology {
+        let support = self.entry.heeds;
+        Topology {
+            sites: self.sites.clone(),
+            latencies: self.latencies.clone(),
+            arbiters: if support.arbiters { self.arbiters } else { NodeSet::EMPTY },
+            priorities: if support.priorities { self.priorities.clone() } else { Vec::new() },
+            leader: self.leader.filter(|_| support.leader),
         }
-        if support.arbiters {
-            topology.arbiters = self.arbiters;
-        }
-        let storing =
-            support.storing.filter(|phase| !self.arbiters.is_empty() && rule.phase_expr(*phase).is_none());
-        let stored = storing
-            .and_then(|phase| (READERS.get()?.add_quorums_without_arbiters)(&rule, phase, self.arbiters));
-        stored.unwrap_or(rule).with_topology(topology)
+    }
+
+    /// Removes the arbiters from the quorums of the phase that stores data, if the protocol has one.
+    pub(super) fn exclude_arbiters(&self, rule: Rule) -> Rule {
+        let storing = self
+            .entry
+            .heeds
+            .storing
+            .filter(|phase| !self.arbiters.is_empty() && rule.phase_expr(*phase).is_none());
+        storing
+            .and_then(|phase| (READERS.get()?.add_quorums_without_arbiters)(&rule, phase, self.arbiters))
+            .unwrap_or(rule)
     }
 
     /// Returns whether the main protocol or the protocol that it is compared with supports a topology feature, such
@@ -55,12 +59,11 @@ impl Scenario {
     /// Returns whether the scenario uses sites, node configuration, twins, fault variants or a starting state other
     /// than logs.
     pub(crate) fn has_topology(&self) -> bool {
-        let mut plain = Topology::default();
-        plain.writes_consecutive_values = self.consecutive_values;
         let is_variant = |fault: &Fault| {
             fault.enabled && fault.kind.is_variant() && (self.entry.has_agent || !fault.kind.is_pause())
         };
-        *self.rule().topology() != plain
+        self.topology() != Topology::default()
+            || !self.lies.is_empty()
             || self.faults.iter().any(is_variant)
             || !self.twins.is_empty()
             || !self.state.is_empty()

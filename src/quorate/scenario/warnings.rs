@@ -39,7 +39,7 @@ impl Scenario {
         let ignored = self.entry.details()?.ignored_setup?;
         let mut rules =
             std::iter::once(self.rule()).chain(self.changes.iter().map(|change| change.rule.clone()));
-        rules.find_map(|rule| ignored(&Setup::new(&rule, &self.settings)))
+        rules.find_map(|rule| ignored(&Setup::new(&rule, &self.topology(), &self.settings)))
     }
 
     fn warn_inexact_stall(&self) -> Option<LocalizedText> {

@@ -6,7 +6,7 @@ use super::step::ScriptState;
 use super::{reported, sandbox, wire};
 use crate::model::{
     Command, Effect, Entry, Index, Log, Message, NodeId, NodeSet, Outcome, Protocol, RequestId, Settings,
-    Setup, Span, Time,
+    Span, Time,
 };
 use crate::sim::{RecordKind, SimulatedRun, World};
 use serde_json::Value as Json;
@@ -161,7 +161,7 @@ impl Replay {
         if !run.plan().changes.is_empty() || !run.rule().liars().is_empty() {
             return None;
         }
-        let mut config = ScriptNode::configure(&Setup::new(run.rule(), settings));
+        let mut config = ScriptNode::configure(&run.plan().setup(settings));
         let recorded = recording.0.upgrade().filter(|it| Some(it.borrow().source()) == settings.script());
         config.journal = recorded.unwrap_or(config.journal);
         config.journal.borrow_mut().replayed = Some(Vec::new());

@@ -5,7 +5,7 @@
 
 use crate::catalogue;
 use crate::explore::{Bounds, ExploredEvent, Explorer, Limits};
-use crate::model::{Lang, NodeId, PropertySpec, Span, Time, said};
+use crate::model::{Lang, NodeId, PropertySpec, Setup, Span, Time, said};
 use crate::scenario::{Claim, EventPattern, LocalizedText, MANUAL_ACTIONS_MAX, Scenario, TEXT_MAX, words};
 use crate::sim::{
     DELAY_MAX, Delay, Fault, FaultKind, ManualAction, MessageName, MessageSelector, Network, Progress,
@@ -70,7 +70,9 @@ impl PathReplayError {
 /// ```
 #[must_use]
 pub fn explorer(scenario: &Scenario, bounds: Bounds, limits: Limits) -> Explorer {
-    let system = catalogue::bounded(scenario.entry, &scenario.rule(), &scenario.settings, bounds);
+    let (rule, topology) = (scenario.rule(), scenario.topology());
+    let system =
+        catalogue::bounded(scenario.entry, &Setup::new(&rule, &topology, &scenario.settings), bounds);
     Explorer::new(Box::new(system), limits)
 }
 

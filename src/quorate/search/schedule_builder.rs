@@ -128,10 +128,15 @@ impl ScheduleBuilder {
         Some(fault.with_end(None)).filter(|fault| self.satisfies_assumptions(fault))
     }
 
+    /// Returns a plan for the cluster under ideal conditions, in which to test one fault or manual action.
+    fn calm_plan(&self) -> Plan {
+        Plan { topology: self.scenario.topology(), ..Plan::calm(self.quorum_rule.clone(), 0) }
+    }
+
     /// Returns whether a fault satisfies all assumptions of the schedule.
     fn satisfies_assumptions(&self, fault: &Fault) -> bool {
         self.assumptions.is_empty() || {
-            let plan = Plan { faults: vec![fault.clone()], ..Plan::calm(self.quorum_rule.clone(), 0) };
+            let plan = Plan { faults: vec![fault.clone()], ..self.calm_plan() };
             self.assumptions.iter().all(|one| one.broken_by(&plan, &self.scenario.settings).is_none())
         }
     }
@@ -150,8 +155,8 @@ impl ScheduleBuilder {
     }
 
     pub(super) fn add_manual_action(&mut self, action: ManualAction) {
-        let plan = Plan { manual_actions: vec![action], ..Plan::calm(self.quorum_rule.clone(), 0) };
-        if self.assumptions.iter().any(|one| one.broken_by(&plan, &self.scenario.settings).is_some()) {
+        let plan = || Plan { manual_actions: vec![action], ..self.calm_plan() };
+        if self.assumptions.iter().any(|one| one.broken_by(&plan(), &self.scenario.settings).is_some()) {
             return;
         }
         if self.scenario.manual_actions.len() < MANUAL_ACTIONS_MAX {

@@ -52,7 +52,11 @@ pub(super) fn apply_and_reconcile(
     let has_quorums = scenario.beside.as_ref().is_some_and(|beside| beside.quorums.is_some());
     let other = if has_quorums { scenario.swapped() } else { None };
     // Fall back to weighted votes if the quorum system is no longer valid.
-    let differs = || scenario.settings != before.settings || scenario.rule() != before.rule();
+    let differs = || {
+        scenario.settings != before.settings
+            || scenario.rule() != before.rule()
+            || scenario.topology() != before.topology()
+    };
     if scenario.quorums.is_some() && differs() && scenario.quorum_system_error().is_some() {
         scenario.quorums = None;
     }

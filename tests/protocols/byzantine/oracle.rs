@@ -77,8 +77,12 @@ fn thresholds(given: &Value) -> Value {
         "tendermint",
         json!({"weights": weights, "faults": [{"crash": "S2", "from": 0}], "duration": 600}),
     );
-    let validity =
-        Tendermint::vouchers(&Tendermint::configure(&Setup::new(&scenario.rule(), &scenario.settings))).0;
+    let validity = Tendermint::vouchers(&Tendermint::configure(&Setup::new(
+        &scenario.rule(),
+        &scenario.topology(),
+        &scenario.settings,
+    )))
+    .0;
     match votes {
         Some(votes) => {
             json!({"quorum": !deciders(&*finished(&scenario)).is_empty(), "more_than_a_third": votes >= validity})

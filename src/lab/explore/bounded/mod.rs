@@ -37,7 +37,7 @@ use super::choice::ExploredEvent;
 use super::system::{Action, PROPERTIES_MAX, StateProperty, SuccessorBuffer, System};
 use crate::check::linear::Model;
 use crate::check::{LINEARIZABLE, Property as Check};
-use crate::model::{Command, Lang, NodeId, Protocol, Settings, Setup, Spec, Time};
+use crate::model::{Command, Lang, NodeId, Protocol, Setup, Spec, Time};
 use crate::quorum::Rule;
 use crate::sim::ObservedStep as Seen;
 use action::{ExploredEventKind, READ_REQUEST_MARKER, pack_action};
@@ -99,16 +99,15 @@ impl BoundedSystem {
     /// If there are more than [`PROPERTIES_MAX`] properties.
     #[must_use]
     pub fn new<P: Protocol>(
-        rule: &Rule,
-        settings: &Settings,
+        setup: &Setup<'_>,
         properties: Vec<Box<dyn Check>>,
         linearizability_model: Option<Model>,
         bounds: Bounds,
     ) -> Self {
-        let setup = Setup::new(rule, settings);
+        let rule = setup.rule;
         let linearizability_model =
-            linearizability_model.filter(|_| bounds.reads > 0 && P::linearizable(&setup));
-        let config = P::configure(&setup);
+            linearizability_model.filter(|_| bounds.reads > 0 && P::linearizable(setup));
+        let config = P::configure(setup);
         let mut checker_states = InternPool::new();
         let always = properties
             .iter()

@@ -27,7 +27,7 @@ impl<P: Protocol> World<P> {
         let code = message.brief().code;
         let Some(nth) = self.core.network.next_message_number(from, to, code) else { return };
         let kind = P::spec_in(&self.config).messages[usize::from(code)].name;
-        for &lie in &self.core.plan.rule.topology().lies {
+        for &lie in &self.core.plan.lies {
             if let Lie::Message { how, .. } = lie
                 && lie == (Lie::Message { from, to, kind, nth, how })
                 && message.lie(how)
@@ -41,7 +41,7 @@ impl<P: Protocol> World<P> {
     pub(super) fn lie_to_client(&self, from: NodeId, outcome: &mut Outcome, recorder: Option<&mut Recorder>) {
         let lie = Lie::Answers { from };
         if let Outcome::Value(value) = outcome
-            && self.core.plan.rule.topology().lies.contains(&lie)
+            && self.core.plan.lies.contains(&lie)
         {
             *value = Some(Value::LIE);
             self.core.record_lie(lie, recorder);

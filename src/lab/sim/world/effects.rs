@@ -147,7 +147,7 @@ impl<P: Protocol> World<P> {
         if to.index() >= self.core.hosts.len() {
             return;
         }
-        if !self.core.plan.rule.topology().lies.is_empty() {
+        if !self.core.plan.lies.is_empty() {
             self.apply_forgeries((from, to), &mut message, recorder.as_deref_mut());
         }
         let SimCore { plan, message_actions, active_faults, network, now, .. } = &mut self.core;

@@ -66,7 +66,7 @@ impl<'a> LatestRunState<'a> {
     }
 
     /// Copies everything from `other` except its plan and its observer. Returns `false` and changes nothing if the
-    /// two plans differ in their quorum rules, or in the start or end of a fault that either run has already reached.
+    /// two plans differ in their clusters, or in the start or end of a fault that either run has already reached.
     pub(crate) fn try_copy_from(&mut self, other: &mut LatestRunState<'_>) -> bool {
         let (plan, theirs) = (Arc::clone(&self.world.core().plan), Arc::clone(&other.world.core().plan));
         let now = other.now();
@@ -77,7 +77,7 @@ impl<'a> LatestRunState<'a> {
             own.kind == other.kind && own.first_difference(other).is_none_or(|at| now < at)
         };
         debug_assert_eq!((plan.seed, plan.faults.len()), (theirs.seed, theirs.faults.len()));
-        if plan.rule != theirs.rule
+        if !plan.has_same_cluster(&theirs)
             || !moved().all(|((own, other), _)| is_later(own, other))
             || !self.world.copy(&*other.world)
         {

@@ -2,8 +2,8 @@
 
 use super::World;
 use crate::model::{
-    Ballot, Command, Durable, Index, Inspection, LocalTime, NodeId, NodeSet, Protocol, RegisterVersion,
-    RequestId, SignedVote,
+    Ballot, Command, Durable, Index, InitialNode, Inspection, LocalTime, NodeId, NodeSet, Protocol,
+    RegisterVersion, RequestId, SignedVote,
 };
 use crate::quorum::Rule;
 use crate::sim::Reachability;
@@ -49,6 +49,14 @@ impl<P: Protocol> Nodes for World<P> {
 
     fn rule(&self) -> &Rule {
         self.core.plan.rule_at(self.core.configured_rule_index)
+    }
+
+    fn arbiters(&self) -> NodeSet {
+        self.core.plan.topology.arbiters
+    }
+
+    fn initial_states(&self) -> &[InitialNode] {
+        &self.core.plan.initial_states
     }
 
     fn rule_of(&self, node: NodeId) -> Rule {

@@ -7,7 +7,7 @@ use crate::failover::entry::{
     LOGS_AGREE_ID, base_details, external_write_loss_cause, ignored_weights_warning, liveness_goals,
     setting_too_large_warning, too_few_nodes_warning,
 };
-use crate::model::{NodeSet, Protocol, SettingValue, Settings, Setup, Span, Text};
+use crate::model::{NodeSet, Protocol, SettingValue, Settings, Span, Text};
 use crate::sim::{Fault, FaultKind, Plan, Shutdown};
 
 impl Listed for Kafka {
@@ -65,7 +65,7 @@ impl Listed for Kafka {
 }
 
 fn unmet_condition(property: &str, plan: &Plan, settings: &Settings) -> Option<Text> {
-    let config = Kafka::configure(&Setup::new(&plan.rule, settings));
+    let config = Kafka::configure(&plan.setup(settings));
     let is_of_broker =
         |fault: &&Fault| matches!(fault.kind, FaultKind::Crash { node, .. } if config.servers.contains(node));
     let faults = plan.effective_faults(NodeSet::EMPTY, false);

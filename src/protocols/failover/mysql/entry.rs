@@ -6,7 +6,7 @@ use crate::failover::entry::{
     base_details, external_write_loss_cause, ignored_weights_warning, liveness_goals,
     setting_too_large_warning,
 };
-use crate::model::{Protocol, SettingValue, Setup, Span};
+use crate::model::{Protocol, SettingValue, Span};
 use crate::sim::Fault;
 
 impl Listed for MySql {
@@ -46,7 +46,7 @@ impl Listed for MySql {
         }),
         ignored_setup: Some(ignored_weights_warning),
         stall_warning: Some(|plan, settings, stall| {
-            let config = MySql::configure(&Setup::new(&plan.rule, settings));
+            let config = MySql::configure(&plan.setup(settings));
             let Set { enabled, timeout, .. } = config.settings;
             let stalls_source = |fault: &Fault, at| fault.stalls_disk(config.initial_primary, at);
             // Several stalls in a row can outlast the timeout together.

@@ -71,7 +71,7 @@ fn unmet_condition(property: &str, plan: &Plan, settings: &Settings) -> Option<T
     if property == LOGS_AGREE_ID {
         return None;
     }
-    let config = Patroni::configure(&Setup::new(&plan.rule, settings));
+    let config = Patroni::configure(&plan.setup(settings));
     let unsynchronised = if config.settings.mode == Mode::Off {
         Some(text!("commits do not wait for a standby"))
     } else if config.all_settings().any(|set| matches!(set.commit, Commit::Local | Commit::Off)) {
@@ -106,7 +106,7 @@ fn fencing_failure_reason(plan: &Plan, set: &Set) -> Option<Text> {
 }
 
 fn stall_warning(plan: &Plan, settings: &Settings, stall: &Fault) -> Option<Text> {
-    let servers = Patroni::configure(&Setup::new(&plan.rule, settings)).servers;
+    let servers = Patroni::configure(&plan.setup(settings)).servers;
     let is_on_member = |fault: &Fault| servers.iter().any(|node| fault.kind == FaultKind::DiskStall { node });
     let overlaps = |other: &Fault| stall.lasts_at(other.from) || other.lasts_at(stall.from);
     let may_fail_over = plan.faults.iter().any(|other| !is_on_member(other) && overlaps(other))

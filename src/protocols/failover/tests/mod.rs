@@ -31,10 +31,8 @@ fn run_storms<P: FailoverSystem>(nodes: usize) {
     let (end, mut answered) = (Time::ms(3_000), 0);
     for seed in 0..100 {
         let mut chance = TestRng(seed);
-        let rule = Rule::new(&vec![1; nodes], &[]);
-        let mut topology = rule.topology().clone();
-        topology.priorities = vec![1, chance.below(3) as u16, chance.below(3) as u16];
-        let mut plan = Plan::calm(rule.with_topology(topology), seed);
+        let mut plan = Plan::calm(Rule::new(&vec![1; nodes], &[]), seed);
+        plan.topology.priorities = vec![1, chance.below(3) as u16, chance.below(3) as u16];
         (plan.network.fifo, plan.network.duplicate_ppm) = (false, 200_000);
         (plan.network.delay, plan.disk) = (Delay::Exponential { mean: 8_000.0 }, Delay::Constant(1_000));
         plan.clients = vec![ClientPlan::default()];

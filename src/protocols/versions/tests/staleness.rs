@@ -6,7 +6,7 @@
 
 use quorate::model::{
     CausalContext, ClientId, Effects, Entry, Index, Input, Key, LocalTime, NodeId, Op, Outcome, Protocol,
-    RequestId, SettingValue, Settings, Setup, SpanRange, StepContext, Value,
+    RequestId, SettingValue, Settings, Setup, SpanRange, StepContext, Topology, Value,
 };
 use quorate::protocols::versions::{Config, Durable, Message, Timer, VersionStore};
 use quorate::quorum::Rule;
@@ -114,8 +114,7 @@ impl Bench {
             settings.set(id, SettingValue::Switch(false));
         }
         let rule = Rule::new(&[1; 3], &[case.r, case.w]);
-        let setup = Setup::new(&rule, &settings);
-        let config = VersionStore::configure(&setup);
+        let config = VersionStore::configure(&Setup::new(&rule, &Topology::default(), &settings));
         let mut bench = Self {
             case,
             config,

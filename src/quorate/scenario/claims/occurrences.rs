@@ -130,7 +130,7 @@ impl OccurrenceIndex {
 
 /// Resolves a claim's node or site ID to a set of nodes. `None` means all nodes.
 fn resolve_nodes(id: Option<NodeId>, run: &dyn SimulatedRun) -> NodeSet {
-    id.map_or(NodeSet::from_bits(u128::MAX), |id| resolve_node_or_site(id, &run.plan().rule.topology().sites))
+    id.map_or(NodeSet::from_bits(u128::MAX), |id| resolve_node_or_site(id, &run.plan().topology.sites))
 }
 
 /// Returns the kind of trace record that holds these events, or `None` if they do not come from the trace.

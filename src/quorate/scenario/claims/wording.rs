@@ -218,5 +218,5 @@ pub(super) fn describe_occurrences(hits: &[Occurrence], why: Option<&Witness>) -
 }
 
 pub(super) fn sites(run: &dyn SimulatedRun) -> &[Site] {
-    &run.plan().rule.topology().sites
+    &run.plan().topology.sites
 }

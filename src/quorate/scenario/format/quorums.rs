@@ -109,7 +109,7 @@ impl Scenario {
         if self.spec().phases.iter().all(PhaseSpec::is_unanimous) {
             return NodeSet::EMPTY;
         }
-        let groups = self.entry.groups(&Setup::new(&self.votes(), &self.settings));
+        let groups = self.entry.groups(&Setup::new(&self.votes(), &self.topology(), &self.settings));
         match groups.as_slice() {
             [] => NodeSet::full(self.weights.len()),
             [only] => only.voters(),

@@ -5,7 +5,7 @@ use super::DETAILED_NODES_MAX;
 use super::wording::{FormattedChip, SceneFormatter};
 use crate::model::picture::{Card, Chip, Layout, LogDisplay, NodeShape};
 use crate::model::{ArgKind, DEFAULT_PRIORITY, Lang, NodeId, RoleSpec, Text, said};
-use crate::sim::{Frame, Health, NodeFrame, RecordFilter, RecordKind, SimulatedRun};
+use crate::sim::{Frame, Health, NodeFrame, Plan, RecordFilter, RecordKind, SimulatedRun};
 
 /// The maximum number of stored values shown on a node's card (its state box in the diagram) if the protocol does
 /// not define the card.
@@ -71,9 +71,9 @@ impl FormattedCardRow {
 /// Builds the display state of every node in a frame.
 pub(super) fn build_nodes(words: &SceneFormatter, frame: &Frame, is_narrated: bool) -> Vec<SceneNode> {
     let SceneFormatter { spec, lang, .. } = *words;
-    let rule = &words.run.plan().rule;
+    let Plan { rule, topology, .. } = words.run.plan();
     // Arranging nodes by site mixes the groups, so only the role label shows what a node does.
-    let is_mixed = words.layout.groups.len() > 1 && !rule.topology().sites.is_empty();
+    let is_mixed = words.layout.groups.len() > 1 && !topology.sites.is_empty();
     let scene_node = |node: &NodeFrame| {
         let role = spec.roles.get(usize::from(node.role));
         let rank = role.map_or(0, |word| word.rank);
@@ -91,7 +91,7 @@ pub(super) fn build_nodes(words: &SceneFormatter, frame: &Frame, is_narrated: bo
             Vec::new()
         };
         let parts = std::iter::once(words.names.apply(&names::node(spec, node, lang))).chain(duty.clone());
-        let site = words.run.plan().rule.topology().site_of(node.id).map(|site| site.name.clone());
+        let site = topology.site_of(node.id).map(|site| site.name.clone());
         let disk = names::disk_status(words.run.faults(), node, frame.at, lang);
         let parts = parts.chain(site).chain(disk.clone());
         let spoken: Vec<String> =
@@ -213,7 +213,7 @@ pub(super) fn rival_hue(words: &SceneFormatter, frame: &Frame, node: &NodeFrame)
 /// Returns a label for a twin, a Byzantine node, an arbiter or a node with a custom priority.
 fn node_config_label(words: &SceneFormatter, node: &NodeFrame) -> Option<String> {
     let (rule, lang) = (&words.run.plan().rule, words.lang);
-    let topology = rule.topology();
+    let topology = &words.run.plan().topology;
     let duty = match topology.priority(node.id) {
         _ if rule.identity(node.id) != node.id => said!(lang, "twin"),
         _ if rule.liars().contains(node.id) => said!(lang, "Byzantine"),

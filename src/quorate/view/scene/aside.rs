@@ -100,7 +100,7 @@ pub(super) fn build_side_panel(words: &SceneFormatter, frame: &Frame) -> SceneSi
     {
         (builders.value_chart)(words, frame)
     } else {
-        log_table(words, frame, ungrouped.minus(words.run.plan().rule.topology().arbiters))
+        log_table(words, frame, ungrouped.minus(words.run.plan().topology.arbiters))
             .map_or(SceneSidePanel::Nothing, SceneSidePanel::Logs)
     }
 }

@@ -113,7 +113,7 @@ fn simplify_nodes(words: &SceneFormatter, frame: &Frame, scene: &mut Scene) {
         scene.nodes.iter_mut().for_each(|actor| actor.card_rows.clear());
     }
     let is_weighted = has_components && scene.nodes.iter().any(|actor| actor.weight != 1);
-    let arbiters = words.run.plan().rule.topology().arbiters;
+    let arbiters = words.run.plan().topology.arbiters;
     for ((actor, full), node) in
         scene.nodes.iter_mut().zip(actors::build_nodes(words, frame, false)).zip(&frame.nodes)
     {

@@ -136,7 +136,7 @@ pub(super) fn build_quorum_view(
     };
     Scene {
         nodes: actors,
-        sites: words.run.plan().rule.topology().sites.iter().map(scene_site).collect(),
+        sites: words.run.plan().topology.sites.iter().map(scene_site).collect(),
         groups: words.layout.groups.iter().enumerate().map(scene_group).collect(),
         quorums,
         partition_sides,

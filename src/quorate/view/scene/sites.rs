@@ -39,7 +39,7 @@ pub(super) fn build_sites(
     sides: &[PartitionSide],
     links: &mut Vec<SceneLink>,
 ) -> SitesAndLinks {
-    let topology = words.run.plan().rule.topology();
+    let topology = &words.run.plan().topology;
     let (mut sites, mut site_links) = (Vec::new(), Vec::new());
     let is_unreachable = |from: NodeSet, to: NodeSet| {
         from.iter().all(|node| to.minus(frame.nodes[node.index()].unreachable).is_empty())

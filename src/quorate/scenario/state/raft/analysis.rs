@@ -10,7 +10,8 @@ use crate::model::{NodeSet, Setup};
 use crate::scenario::words;
 
 pub(in super::super) fn analyse(state: &StartingState<'_>, voters: CandidateVotersFn) -> StateAnalysis {
-    let setup = Setup::new(&state.rule, &state.scenario.settings);
+    let topology = state.scenario.topology();
+    let setup = Setup::new(&state.rule, &topology, &state.scenario.settings);
     let down = state.scenario.initially_down();
     let elect = |candidate, term| {
         let voters = voters(&setup, &state.logs, &state.nodes, candidate, term).minus(down);
