@@ -351,7 +351,7 @@ fn layout_fault_bars(
     // Faults that overlap in time go on different rows.
     let mut free = [0.0_f64; FAULT_ROWS_MAX];
     let shown = marks.filter_map(|mark| {
-        let planned = faults.get(mark.place)?;
+        let planned = scenario.faults.get(mark.place)?;
         let index = listed
             .iter()
             .position(|index| *index == mark.place)

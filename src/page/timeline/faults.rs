@@ -88,8 +88,8 @@ pub(super) fn FaultBarView(props: &FaultBarViewProps) -> Html {
         let is_stop = *chosen || parameter == Parameter::Fault(place);
         html! { <DragHandle host={host.clone()} {parameter} {class} {name} text={mark.name.clone()} pixels={lanes.pixels_per_us()} {is_stop}>{ shapes }</DragHandle> }
     };
-    let kind = planned.get().map(|fault| fault.kind);
-    let what = kind.map(|kind| host.apply_names(&wording::fault::title(&kind, planned.0.instances(), lang)));
+    let kind = planned.get().map(|fault| &fault.kind);
+    let what = kind.map(|kind| host.apply_names(&wording::fault::title(kind, planned.0.instances(), lang)));
     let edge = |parameter: Parameter, name: Text, x: f64, grip: f64| {
         let grips = panes.iter().filter(|pane| pane.width >= 14.0 || label.is_some());
         let grips: String = grips
