@@ -7,7 +7,7 @@ use quorate::model::{NodeId, Protocol, SettingValue, Settings, Setup, Span, Span
 use quorate::protocols::raft::{Config, Raft};
 use quorate::quorum::Rule;
 use quorate::scenario::Scenario;
-use quorate::session::{Action, Edit, Session};
+use quorate::session::{Command, FaultEdit, Playback, Session};
 use quorate::sim::{
     ClientPlan, Delay, Fault, FaultKind, ManualAction, Network, Nodes, Pace, Plan, Progress, RandomSource,
     RandomStream, Recorder, World,
@@ -235,7 +235,7 @@ fn drag() -> Call {
     session.compute_to_completion();
     Box::new(move |call| {
         let moved = crash(Time::ms(510 + 10 * u64::from(call)));
-        session.apply(Action::Edit(Edit::SetFault(0, moved), Some(1)));
+        session.perform(Command::edit(FaultEdit::Set(0, moved), Some(1))).expect("nothing is locked");
         session.compute_to_completion();
         session.run().trace().digest() ^ u64::from(session.frame().event)
     })
@@ -259,7 +259,7 @@ fn seek() -> Call {
     );
     Box::new(move |call| {
         let at = RandomStream::of(SEED, RandomSource::Storm, 0, call).below(session.run().end().0);
-        session.apply(Action::Seek(Time(at)));
+        session.perform_playback(Playback::Seek(Time(at)));
         u64::from(session.frame().event)
     })
 }

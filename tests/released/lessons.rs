@@ -3,9 +3,10 @@
 //! `QUORATE_BLESS=1 cargo test --test all released::lessons::editions` writes the editions that grading needs.
 
 use super::{frozen, text, values};
+use crate::support::session::Apply;
 use quorate::class::{Grades, Grading, LessonSource, StudentWork, original_lesson};
 use quorate::scenario::{Scenario, find, from_json, from_link, goal_link_params, to_link};
-use quorate::session::{Action, SessionLoader};
+use quorate::session::{Lesson, Open, SessionLoader};
 use serde::Deserialize;
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
@@ -119,8 +120,8 @@ fn the_page_opens_a_released_solution_with_its_goal_reached() {
             let mut starting = SessionLoader::new(copy, None, || 0.0);
             while starting.advance() {}
             let mut session = starting.finish();
-            session.apply(Action::MadeFrom(Box::new(original_lesson(&link, None).expect("a lesson"))));
-            session.apply(Action::Try(beat));
+            session.apply(Open::MadeFrom(Box::new(original_lesson(&link, None).expect("a lesson"))));
+            session.apply(Lesson::Try(beat));
             session.tick(0.0, || true);
             let trial = session.trial().map(|(_, trial)| (trial.step, trial.is_reached()));
             assert_eq!(trial, Some((beat, true)), "{}", lesson.id);

@@ -1,9 +1,12 @@
 //! What a person does on the picture becomes a fault on the timeline, or a name.
 
+use crate::support::session::Apply;
 use quorate::ask::Run;
 use quorate::model::{Key, Lang, NodeId, NodeSet, Span, Time};
-use quorate::scenario::{Scenario, find, from_json};
-use quorate::session::{Action, Edit, MessageAction, Session};
+use quorate::scenario::{Parameter, Scenario, find, from_json};
+use quorate::session::{
+    Command, Edit, FaultEdit, History, Lesson, ManualEdit, MessageAction, Playback, Rejected, Session,
+};
 use quorate::sim::{Fault, FaultKind, ManualAction, MessageName, MessageSelector};
 use quorate::tell::Narration;
 
@@ -12,11 +15,11 @@ fn session() -> Session {
     Session::new(scenario.expect("a scenario"), None)
 }
 
-fn act(session: &mut Session, at: u64, edits: impl FnOnce(&Session) -> Vec<Edit>) {
-    session.apply(Action::Seek(Time::ms(at)));
+fn act<E: Into<Edit>>(session: &mut Session, at: u64, edits: impl FnOnce(&Session) -> Vec<E>) {
+    session.apply(Playback::Seek(Time::ms(at)));
     session.tick(0.0, || true);
     for edit in edits(session) {
-        session.apply(Action::Edit(edit, None));
+        session.apply(Command::edit(edit, None));
     }
     session.tick(0.0, || true);
 }
@@ -55,29 +58,29 @@ fn a_split_replaces_the_present_one_and_mending_ends_it() {
 fn a_node_is_renamed_unless_the_name_is_taken_or_edits_are_restricted() {
     let mut session = session();
     let name = |session: &Session, node| session.scenario().names(Lang::En).of(NodeId(node));
-    session.rename(NodeId(1), " ams ").expect("a free name");
-    assert!(session.rename(NodeId(2), "ams").is_err());
+    session.perform(Edit::Rename(NodeId(1), " ams ".into()).into()).expect("a free name");
+    assert!(session.perform(Edit::Rename(NodeId(2), "ams".into()).into()).is_err());
     assert_eq!([1, 2].map(|node| name(&session, node)), ["ams", "S3"]);
-    session.rename(NodeId(1), "").expect("no name");
+    session.perform(Edit::Rename(NodeId(1), "".into()).into()).expect("no name");
     assert_eq!(name(&session, 1), "S2");
     session.allow(vec!["faults"]);
-    session.rename(NodeId(1), "ams").expect("a free name");
-    assert_eq!((name(&session, 1).as_str(), session.take_rejected_field()), ("S2", Some("names")));
+    let result = session.perform(Edit::Rename(NodeId(1), "ams".into()).into());
+    assert_eq!((name(&session, 1).as_str(), result), ("S2", Err(Rejected::Locked("names"))));
 }
 
 #[test]
 fn an_intervention_is_moved_in_its_place_and_a_drop_goes_to_another_message() {
     let mut session = session();
-    act(&mut session, 500, |_| vec![Edit::Write(NodeId(0), Key(0), None)]);
+    act(&mut session, 500, |_| vec![ManualEdit::Write(NodeId(0), Key(0), None)]);
     let flying = (600..700).find_map(|at| {
-        act(&mut session, at, |_| Vec::new());
+        act(&mut session, at, |_| Vec::<Edit>::new());
         Some((at, session.frame().flights.first()?.name()))
     });
     let (at, name) = flying.expect("a message in flight");
-    act(&mut session, at, |_| vec![Edit::Touch(name, MessageAction::Drop)]);
+    act(&mut session, at, |_| vec![ManualEdit::Touch(name, MessageAction::Drop)]);
     let before = session.scenario().manual_actions.clone();
     let shift = |session: &mut Session, place: usize, by: i64, is_step: bool| {
-        session.move_intervention(place, &before[place], by, is_step, 1);
+        session.apply(Command::edit(ManualEdit::Move { place, hand: before[place], by, is_step }, Some(1)));
         session.tick(0.0, || true);
         session.scenario().manual_actions.clone()
     };
@@ -97,7 +100,7 @@ fn an_intervention_is_moved_in_its_place_and_a_drop_goes_to_another_message() {
         scenario.manual_action_times(trace, &journeys).iter().all(Option::is_some),
         "both still have an effect"
     );
-    session.apply(Action::Undo);
+    session.apply(History::Undo);
     assert_eq!(session.scenario().manual_actions, before);
     session.allow(vec!["faults"]);
     assert_eq!(shift(&mut session, 0, 50_000, false), before);
@@ -110,15 +113,15 @@ fn mending_leaves_the_other_links_as_they_are() {
     let cut_off =
         |session: &Session| session.frame().nodes.iter().map(|node| node.unreachable).collect::<Vec<_>>();
     let now = |session: &mut Session, at| {
-        act(session, at, |_| Vec::new());
+        act(session, at, |_| Vec::<Edit>::new());
         cut_off(session)
     };
     act(&mut session, 100, |session| session.edits_to_partition(far));
     let split = now(&mut session, 150);
-    act(&mut session, 200, |_| vec![Edit::Break(FaultKind::Partition { groups: vec![s1] }, Edit::FOR_GOOD)]);
+    act(&mut session, 200, |_| vec![FaultEdit::permanent(FaultKind::Partition { groups: vec![s1] })]);
     act(&mut session, 300, |session| session.edits_to_repair_links(s1, all.minus(s1)));
     assert_eq!(now(&mut session, 350), split, "S1 rejoins its side");
-    act(&mut session, 400, |_| vec![Edit::Break(FaultKind::Cut { from: s1.or(s2), to: s3 }, Edit::FOR_GOOD)]);
+    act(&mut session, 400, |_| vec![FaultEdit::permanent(FaultKind::Cut { from: s1.or(s2), to: s3 })]);
     act(&mut session, 500, Session::edits_to_heal_partition);
     act(&mut session, 600, |session| session.edits_to_repair_links(s3, s1));
     let none = NodeSet::EMPTY;
@@ -168,11 +171,13 @@ fn a_hold_that_is_dragged_gets_an_end_and_keeps_its_start() {
     let document = r#"{"version": 1, "protocol": "raft", "duration": 500,
         "by_hand": [{"hold": {"from": "S1", "to": "S2", "kind": "RequestVote"}, "at": 15}]}"#;
     let mut session = Session::new(from_json(document).expect("a scenario"), None);
-    act(&mut session, 0, |_| Vec::new());
+    act(&mut session, 0, |_| Vec::<Edit>::new());
     let held = session.scenario().manual_actions[0];
-    session.move_intervention(0, &held, -10_000, true, 1);
+    session
+        .apply(Command::edit(ManualEdit::Move { place: 0, hand: held, by: -10_000, is_step: true }, Some(1)));
     assert_eq!(session.scenario().manual_actions, [held]);
-    session.move_intervention(0, &held, 50_000, false, 2);
+    session
+        .apply(Command::edit(ManualEdit::Move { place: 0, hand: held, by: 50_000, is_step: false }, Some(2)));
     let message = held.message().expect("a message");
     let ended = ManualAction::Hold { message, at: Time::ms(15), until: Some(Time::ms(65)) };
     assert_eq!(session.scenario().manual_actions, [ended]);
@@ -183,9 +188,9 @@ fn a_reached_goal_shows_the_moment_that_proves_it() {
     let lesson = find("raft/in-both").expect("a scenario of the gallery");
     let (mut session, (beat, _)) =
         (Session::new(lesson.clone(), None), lesson.goals().last().expect("a goal"));
-    act(&mut session, 0, |_| Vec::new());
-    session.apply(Action::Try(beat));
-    act(&mut session, 0, |_| vec![Edit::Threshold(0, 2)]);
+    act(&mut session, 0, |_| Vec::<Edit>::new());
+    session.apply(Lesson::Try(beat));
+    act(&mut session, 0, |_| vec![Edit::Set(Parameter::Threshold(Some(0)), 2)]);
     assert!(session.trial().is_some_and(|(_, trial)| trial.is_reached()));
     assert_eq!(session.frame().at, session.run().violations()[0].at);
 }

@@ -2,13 +2,14 @@
 //! offers the other reading, and nothing that Quorate writes has two readings.
 
 use crate::support::any_scenario::{self, Dice};
+use crate::support::session::Apply;
 use quorate::catalogue::{PROTOCOLS, find};
 use quorate::class::StudentWork;
 use quorate::model::{NodeId, SettingValue, Span};
 use quorate::scenario::{
-    Ambiguity, Scenario, from_json, from_link, gallery, replay, to_json, to_json_pretty, to_link,
+    Ambiguity, Parameter, Scenario, from_json, from_link, gallery, replay, to_json, to_json_pretty, to_link,
 };
-use quorate::session::{Action, Edit, Session};
+use quorate::session::{Command, Edit, History, Lesson, Open, Session, SetupEdit};
 use quorate::sim::ReconfigurationMethod;
 use quorate::survive::CLUSTER_PRESETS;
 use serde_json::{Value, json};
@@ -127,19 +128,19 @@ fn a_change_uses_the_method_that_the_protocol_has() {
     assert_eq!(paxos.with_protocol(raft.entry).changes, raft.changes);
 }
 
-fn edit(session: &mut Session, edit: Edit) {
-    session.apply(Action::Edit(edit, None));
+fn edit(session: &mut Session, edit: impl Into<Command>) {
+    session.apply(edit);
 }
 
-fn switch_to(protocol: &str) -> Edit {
-    Edit::Protocol(find(protocol).expect("a protocol"))
+fn switch_to(protocol: &str) -> SetupEdit {
+    SetupEdit::Protocol(find(protocol).expect("a protocol"))
 }
 
 /// Presses the button with this label, and returns the notice that it belongs to.
 fn answer(session: &mut Session, label: &str) -> String {
     let Ambiguity { notice, readings, .. } = session.ambiguity().expect("a question");
     let (_, reading) = readings.into_iter().find(|(own, _)| own.en == label).expect(label);
-    session.apply(Action::Open(Box::new(reading), None));
+    session.apply(Open::Scenario(Box::new(reading), None));
     notice.en
 }
 
@@ -151,7 +152,7 @@ fn reloaded(session: &Session) -> Session {
 fn questions_come_one_at_a_time_and_stay_through_edits_until_they_are_answered() {
     let file = json!({"names": ["a", "b", "c"], "title": "Amazon S3", "story": [{"say": "S1 leads."}]});
     let mut session = Session::new(read(&[&file]), None);
-    edit(&mut session, Edit::Weight(NodeId(0), 2));
+    edit(&mut session, Edit::Set(Parameter::Weight(NodeId(0)), 2));
     assert_written_plainly(&session.document());
     assert_eq!(answer(&mut session, "Keep 5 nodes"), "This scenario lists only 3 of its 5 nodes.");
     edit(&mut session, switch_to("zab"));
@@ -161,7 +162,7 @@ fn questions_come_one_at_a_time_and_stay_through_edits_until_they_are_answered()
     let saved: Value = serde_json::from_str(&to_json(&session.document())).expect("JSON");
     assert_eq!(saved["words"], json!({"keep": ["S3"], "ids": ["S1"]}));
     assert_eq!((&saved["weights"], &saved["protocol"]), (&json!([2, 1, 1, 1, 1]), &json!("zab")));
-    session.apply(Action::Undo);
+    session.apply(History::Undo);
     assert!(session.ambiguity().is_some());
 }
 
@@ -179,12 +180,12 @@ fn a_story_about_a_removed_node_is_kept_and_fits_again_when_the_node_is_back() {
     answer(&mut answered, "Remove S4 and S5");
     let mut edited =
         Session::new(read(&[&json!({"names": ["a", "b", "c", "d", "e"]}), &story_about("e")]), None);
-    edit(&mut edited, Edit::Nodes(3));
+    edit(&mut edited, SetupEdit::Nodes(3));
     for mut session in [reloaded(&answered), reloaded(&edited)] {
         let fits =
             |lesson: &Scenario| [lesson.story[0].unfit.is_empty(), lesson.invalid_solution().is_none()];
         assert_eq!((session.scenario().weights.len(), fits(session.scenario())), (3, [false; 2]));
-        edit(&mut session, Edit::Nodes(5));
+        edit(&mut session, SetupEdit::Nodes(5));
         assert_eq!(fits(session.scenario()), [true; 2]);
     }
 }
@@ -293,24 +294,24 @@ fn no_edit_makes_an_ambiguous_file() {
         ["raft", "zab", "postgresql-patroni", "redis-sentinel"].map(|id| find(id).expect("a protocol"));
     for seed in 0..40 {
         let (mut session, mut dice) = (Session::new(read(&[&file]), None), Dice::new(seed));
-        session.apply(Action::Write(seed % 2 == 0));
+        session.apply(Lesson::Write(seed % 2 == 0));
         for step in 0..12 {
             let mut below = |count: usize| dice.below(count as u64) as usize;
             let scenario = session.scenario().clone();
             let node = NodeId::at(below(scenario.weights.len()));
-            let edit = match (below(6), scenario.entry.settings_in_seconds) {
-                (0, _) => Edit::Protocol(systems[below(4)]),
-                (1, _) => Edit::Beside(Some(systems[below(4)])),
-                (2, _) => Edit::Nodes(4 + below(3)),
+            let edit: Edit = match (below(6), scenario.entry.settings_in_seconds) {
+                (0, _) => SetupEdit::Protocol(systems[below(4)]).into(),
+                (1, _) => SetupEdit::Beside(Some(systems[below(4)])).into(),
+                (2, _) => SetupEdit::Nodes(4 + below(3)).into(),
                 (3 | 4, ids @ [_, ..]) => {
-                    Edit::Setting(ids[below(ids.len())], SettingValue::Span(Span::ms(30)))
+                    SetupEdit::Setting(ids[below(ids.len())], SettingValue::Span(Span::ms(30))).into()
                 }
                 _ => {
-                    session.rename(node, &format!("n{step}")).expect("a free name");
-                    Edit::Weight(node, 1 + below(2) as u8)
+                    session.perform(Edit::Rename(node, format!("n{step}")).into()).expect("a free name");
+                    Edit::Set(Parameter::Weight(node), 1 + below(2) as u64)
                 }
             };
-            session.apply(Action::Edit(edit, None));
+            session.apply(edit);
             assert_written_plainly(session.scenario());
             assert_written_plainly(&session.scenario().handed_out(true).signed("Ann"));
         }

@@ -1,9 +1,10 @@
 //! Story steps that are placed at a time, at a message or at a change of weights.
 
+use crate::support::session::Apply;
 use quorate::ask::Run;
 use quorate::model::{Lang, NodeId, Time};
 use quorate::scenario::{InputError, Scenario, from_json, locate_story_steps, to_json};
-use quorate::session::{Action, Edit, Session};
+use quorate::session::{Playback, Session, SetupEdit};
 use quorate::sim::Frame;
 use quorate::tell::{Narration, NarrationSubject};
 use serde_json::{Value, json};
@@ -36,7 +37,7 @@ fn steps_are_placed_and_survive_saving() {
         assert_eq!(places.iter().flatten().map(|told| told.at.0).collect::<Vec<_>>(), expected);
         assert_eq!(from_json(&to_json(&scenario)).as_ref(), Ok(&scenario));
         let mut smaller = Session::new(scenario, None);
-        smaller.apply(Action::Edit(Edit::Nodes(2), None));
+        smaller.apply(SetupEdit::Nodes(2));
         let unfit: Vec<usize> = smaller.scenario().story.iter().map(|step| step.unfit.len()).collect();
         assert_eq!(unfit, [0, 1, 0, 0, 0], "only the step about S3 is marked");
     }
@@ -63,7 +64,7 @@ fn seeking_distinguishes_steps_with_no_event_between_them() {
     let scenario = story("when", &[3, 6, 9].map(|at| json!({"at": at}))).expect("a scenario");
     let mut session = super::parameters::told(&scenario);
     for (at, beat) in [(9, 2), (5, 0), (6, 1), (8, 1)] {
-        session.apply(Action::Seek(Time::ms(at)));
+        session.apply(Playback::Seek(Time::ms(at)));
         assert_eq!(
             session.telling(Lang::En).expect("a step").stop.said,
             NarrationSubject::StoryStep(beat),

@@ -1,10 +1,11 @@
 //! What is said when a weight is changed or a fault is moved, and whether the run bears it out.
 
 use super::parameters::{S1, headline, reply, set, told};
+use crate::support::session::Apply;
 use quorate::explain::{RunFact, facts};
 use quorate::model::{self, Lang, NodeId, NodeSet, Time};
 use quorate::scenario::{GalleryTour, Parameter, find};
-use quorate::session::{Action, Edit, Intent, Session, SessionLoader};
+use quorate::session::{Edit, FaultEdit, Playback, Session, SessionLoader};
 use quorate::sim::{Fault, FaultKind, Operation};
 use quorate::tell::Reader;
 use quorate::verdict::{RunOutcome, RunSummary};
@@ -25,7 +26,7 @@ pub(super) fn row(session: &Session, label: &str) -> Option<[String; 2]> {
 
 fn add(session: &mut Session, kind: FaultKind, from: u64, until: u64) {
     let fault = Fault::new(kind, Time::ms(from), Some(Time::ms(until)));
-    session.apply(Action::Edit(Edit::AddFault(fault), None));
+    session.apply(FaultEdit::Add(fault));
     session.compute_to_completion();
 }
 
@@ -188,11 +189,11 @@ fn a_late_check_of_the_run_leaves_the_playhead_at_the_answer() {
     let clock = || f64::from(NOW.fetch_add(100, Ordering::Relaxed));
     let mut session =
         SessionLoader::new(find("raft/in-both").expect("a scenario").clone(), None, clock).finish();
-    session.apply(Action::Read(Reader { answers: true, ..Reader::default() }));
+    session.apply(Playback::Read(Reader { answers: true, ..Reader::default() }));
     session.compute_to_completion();
-    let lowered = Intent::Set { parameter: Parameter::Threshold(None), value: 2, gesture: None };
-    session.perform(lowered).expect("no refusal");
-    session.apply(Action::Check);
+    let lowered = Edit::Set(Parameter::Threshold(None), 2);
+    session.perform(lowered.into()).expect("no refusal");
+    session.apply(Playback::Check);
     session.compute_to_completion();
     assert!(headline(&session).contains("3 acknowledged writes are lost"));
     assert_eq!(session.frame().at, session.run().violations()[0].at);

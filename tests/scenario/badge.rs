@@ -1,11 +1,12 @@
 //! The badge and the sweep say the same of a run.
 
+use crate::support::session::Apply;
 use crate::support::systems;
 use quorate::catalogue::PROTOCOLS;
 use quorate::history::recording;
 use quorate::model::{NodeId, Span, Time};
 use quorate::scenario::{Scenario, find, from_json};
-use quorate::session::{Action, Edit, Session, SessionLoader};
+use quorate::session::{FaultEdit, Playback, Session, SessionLoader};
 use quorate::sim::{Fault, FaultKind, random_faults};
 use quorate::sweep::{RunOutcome, Sweep};
 use quorate::verdict::Finding;
@@ -20,7 +21,7 @@ fn settled(scenario: &Scenario) -> Session {
 }
 
 fn badge_at(session: &mut Session, at: Time) -> VerdictBadge {
-    session.apply(Action::SeekPast(at));
+    session.apply(Playback::SeekPast(at));
     session.compute_to_completion();
     session.focused().badge()
 }
@@ -64,7 +65,7 @@ fn a_run_that_ends_without_a_quorum_is_stuck_though_no_property_fails() {
     let seen =
         [500, 1_600].map(|ms| badge_at(&mut session, Time::ms(ms))).map(|badge| (badge.finding, badge.style));
     assert_eq!(seen, [StatusStyle::Later, StatusStyle::Bad].map(|face| (Some(Finding::NoService), face)));
-    session.apply(Action::Edit(Edit::RemoveFault(0), None));
+    session.apply(FaultEdit::Remove(0));
     assert_eq!(
         badge_at(&mut session, Time::ms(1_600)).style,
         StatusStyle::Good,

@@ -4,12 +4,13 @@ use super::answers::{more, story};
 use super::parameters::{S1, headline, reply, set, told};
 use crate::support::fuzz::{Random, fuzz};
 use crate::support::runs::{any_run, fault, finished};
+use crate::support::session::Apply;
 use quorate::cause::VotesBar;
 use quorate::explain::{ChangeEffect, RunFact, facts};
 use quorate::model::{Lang, NodeId, OutageCause, Time};
 use quorate::rounds::VoterResponse;
 use quorate::scenario::{Parameter, Scenario, find, from_json};
-use quorate::session::{Action, Edit, Intent, Session};
+use quorate::session::{Edit, FaultEdit, Open, Session};
 use quorate::sim::{Fault, FaultKind, Progress};
 use quorate::task::{CompareRequest, Task, TaskReport, TaskRequest};
 use quorate::tell::Narration;
@@ -46,7 +47,7 @@ pub(super) fn assert_has(text: &str, part: &str) {
 
 fn add(session: &mut Session, kind: FaultKind, from: u64, until: Option<u64>) {
     let fault = Fault::new(kind, Time::ms(from), until.map(Time::ms));
-    session.apply(Action::Edit(Edit::AddFault(fault), None));
+    session.apply(FaultEdit::Add(fault));
     session.compute_to_completion();
 }
 
@@ -279,7 +280,7 @@ fn a_cluster_without_a_quorum_is_stuck_with_manual_timers_too() {
 fn an_edit_replaces_a_cause_that_is_still_being_computed() {
     let [mut hurried, mut patient] = [(); 2].map(|()| story("raft/in-both"));
     set(&mut patient, S1, 4);
-    hurried.perform(Intent::Set { parameter: S1, value: 2, gesture: None }).expect("no refusal");
+    hurried.perform(Edit::Set(S1, 2).into()).expect("no refusal");
     while !hurried.what_changed().is_some_and(|changed| changed.is_cause_pending) {
         hurried.tick(0.0, || false);
     }
@@ -459,7 +460,7 @@ fn a_race_of_timers_is_neither_a_gain_nor_a_cost_but_longer_timeouts_are_a_cost(
     edited.settings =
         scenario(json!({"protocol": "raft", "nodes": 3, "settings": {"election": [600, 900]}})).settings;
     let mut session = Session::new(edited, None);
-    session.apply(Action::MadeFrom(Box::new(original)));
+    session.apply(Open::MadeFrom(Box::new(original)));
     session.compute_to_completion();
     assert_eq!(outage(&session).map(|row| row.effect), Some(ChangeEffect::Worse));
 }
@@ -515,7 +516,7 @@ fn an_answer_is_short_and_its_bars_differ() {
         changed["faults"] = faults.into_iter().chain([fault(random, original.weights.len())]).collect();
         let Ok(edited) = from_json(&changed.to_string()) else { return };
         let mut session = Session::new(edited, None);
-        session.apply(Action::MadeFrom(Box::new(original)));
+        session.apply(Open::MadeFrom(Box::new(original)));
         session.compute_to_completion();
         let Some(answer) = session.what_changed() else { return };
         let sentence = &answer.cause.sentence;

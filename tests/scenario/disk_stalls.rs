@@ -2,13 +2,14 @@
 
 use super::causes::{assert_has, scenario};
 use super::parameters::told;
+use crate::support::session::Apply;
 use quorate::ask::Run;
 use quorate::catalogue::PROTOCOLS;
 use quorate::model::{NodeId, Span, Time};
 use quorate::rounds::{Rounds, VoterResponse};
 use quorate::scenario::{Scenario, from_link, to_link};
 use quorate::search::Schedules;
-use quorate::session::{Action, Edit};
+use quorate::session::FaultEdit;
 use quorate::sim::{FaultKind, Record, RecordDetail, RecordKind};
 use quorate::verdict::{RunSummary, ServiceStatus};
 use serde_json::{Value, json};
@@ -91,7 +92,7 @@ fn an_outage_names_the_disk_and_only_a_permanent_stall_is_stuck() {
 fn a_stall_survives_dragging_and_a_link_and_is_named_as_the_cause() {
     let mut session = told(&pair(0, &[stall("S2", 600, 1_200)]));
     let moved = session.scenario().faults[0].moved_to(Time::ms(150));
-    session.apply(Action::Edit(Edit::SetFault(0, moved), None));
+    session.apply(FaultEdit::Set(0, moved));
     session.compute_to_completion();
     let (linked, _) = from_link(&to_link(session.scenario(), None)).expect("a link").expect("a scenario");
     assert_eq!(linked, pair(0, &[stall("S2", 150, 750)]));
@@ -105,7 +106,7 @@ fn a_round_that_waits_equally_long_in_both_runs_is_not_shown() {
         "faults": [stall("S1", 300, 1_400), stall("S2", 700, 1_400)],
     })));
     let moved = session.scenario().faults[1].moved_to(Time::ms(710));
-    session.apply(Action::Edit(Edit::SetFault(1, moved), None));
+    session.apply(FaultEdit::Set(1, moved));
     session.compute_to_completion();
     let changed = session.what_changed().expect("a comparison");
     assert_eq!(changed.cause.round, None, "two bars with the same result explain nothing");

@@ -1,11 +1,12 @@
 //! A clean shutdown, a power failure and an agent pause stay what they are, whatever is done to them.
 
+use crate::support::session::Apply;
 use quorate::ask::Run;
 use quorate::catalogue::find;
 use quorate::model::{NodeId, Time};
 use quorate::scenario::{Scenario, from_json, from_link, to_json, to_link};
 use quorate::search::{FailingSchedule, Schedules, Shrinker};
-use quorate::session::{Action, Edit, Session, Side};
+use quorate::session::{FaultEdit, Playback, Session, SetupEdit, Side};
 use quorate::sim::{Fault, FaultKind, RecordKind, Shutdown};
 use quorate::sweep::{Axis, Sweep};
 use serde_json::json;
@@ -44,7 +45,7 @@ fn variants(scenario: &Scenario) -> Vec<(u64, Variant)> {
 
 fn drag(session: &mut Session, place: usize, ms: u64) {
     let fault = session.scenario().faults[place].moved_to(Time::ms(ms));
-    session.apply(Action::Edit(Edit::SetFault(place, fault), None));
+    session.apply(FaultEdit::Set(place, fault));
 }
 
 #[test]
@@ -61,20 +62,24 @@ fn a_clean_stop_survives_dragging() {
 fn a_pause_in_the_place_of_a_clean_stop_is_plain() {
     let mut session = Session::new(stop_and_crash(), None);
     let pause = Fault::new(FaultKind::Pause { node: NodeId(0) }, Time::ms(500), None);
-    session.apply(Action::Edit(Edit::SetFault(0, pause), None));
+    session.apply(FaultEdit::Set(0, pause));
     assert_eq!(variants(session.scenario()), [(500, Plain), (900, Plain)]);
 }
 
 #[test]
 fn a_clean_stop_survives_forking_and_each_run_has_its_own() {
     let mut session = Session::new(stop_and_crash(), None);
-    session.apply(Action::Edit(Edit::Fork, None));
-    session.apply(Action::Look(Side::Second));
+    session.apply(SetupEdit::Fork);
+    session.apply(Playback::Look(Side::Second));
     drag(&mut session, 0, 100);
-    session.apply(Action::Seek(Time(0)));
-    session.stop_cleanly(NodeId(2));
-    session.apply(Action::Look(Side::First));
-    session.apply(Action::Edit(Edit::Protocol(find("zab").expect("a protocol")), None));
+    session.apply(Playback::Seek(Time(0)));
+    session.apply(FaultEdit::permanent(FaultKind::Crash {
+        node: NodeId(2),
+        amnesia: false,
+        shutdown: Shutdown::Clean,
+    }));
+    session.apply(Playback::Look(Side::First));
+    session.apply(SetupEdit::Protocol(find("zab").expect("a protocol")));
     assert_eq!(variants(session.scenario()), [(500, Clean), (900, Plain)]);
     let second = session.scenario().swapped().expect("two runs");
     assert_eq!(variants(&second), [(100, Clean), (900, Plain), (0, Clean)]);
@@ -129,8 +134,8 @@ fn a_power_cut_and_a_pause_of_an_agent_survive_dragging_forking_and_a_link() {
     let mut session = Session::new(cut_and_frozen(), None);
     drag(&mut session, 0, 900);
     drag(&mut session, 2, 500);
-    session.apply(Action::Edit(Edit::Fork, None));
-    session.apply(Action::Look(Side::Second));
+    session.apply(SetupEdit::Fork);
+    session.apply(Playback::Look(Side::Second));
     drag(&mut session, 1, 100);
     let (linked, _) = from_link(&to_link(session.scenario(), None)).expect("a link").expect("a scenario");
     assert_eq!(variants(&linked), [(900, PowerCut), (600, Agent), (500, Plain)]);
@@ -166,9 +171,9 @@ fn an_agent_pause_and_a_full_pause_that_start_together_both_take_effect() {
                 [RecordKind::Pause, RecordKind::Resume].map(|kind| times_of(kind, &scenario)),
                 [[500], [until]]
             );
-            for edit in [Edit::RemoveFault(0), Edit::EnableFault(0, false)] {
+            for edit in [FaultEdit::Remove(0), FaultEdit::Enable(0, false)] {
                 let mut session = Session::new(scenario.clone(), None);
-                session.apply(Action::Edit(edit, None));
+                session.apply(edit);
                 assert_eq!(variants(session.scenario()), [(500, expected[1])]);
             }
         }

@@ -1,8 +1,9 @@
 //! No field of a scenario gets lost. A new one does not compile here until it is named, and fails until it has a sample.
 
+use crate::support::session::Apply;
 use quorate::catalogue::find;
 use quorate::scenario::{Goal, Scenario, Solution, from_json, from_link, schema, to_link};
-use quorate::session::{Action, Edit, Session};
+use quorate::session::{Session, SetupEdit};
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
 
@@ -198,7 +199,7 @@ fn smoke_a_field_is_only_words_or_else_changes_the_run_and_is_noticed_by_a_goal(
 fn every_field_is_still_valid_with_fewer_nodes() {
     for Sample { field, with, .. } in samples() {
         let mut session = Session::new(with, None);
-        session.apply(Action::Edit(Edit::Nodes(3), None));
+        session.apply(SetupEdit::Nodes(3));
         assert_eq!(
             (session.scenario().weights.len(), &linked(session.scenario())),
             (3, &**session.scenario()),

@@ -1,5 +1,6 @@
 //! An edit keeps what the user wrote, and marks what does not fit the edited scenario.
 
+use crate::support::session::Apply;
 use quorate::catalogue;
 use quorate::model::{Lang, NodeId, Span, Time};
 use quorate::scenario::{
@@ -7,7 +8,8 @@ use quorate::scenario::{
     replay, schema, to_json, to_json_pretty, to_link,
 };
 use quorate::session::{
-    Action, Edit, Intent, LiveIntent, Session, SessionLoader, TopologyEdit, with_variant_title,
+    Command, Edit, FaultEdit, History, Lesson, Open, Sandbox, Session, SessionLoader, SetupEdit, TextEdit,
+    TopologyEdit, with_variant_title,
 };
 use quorate::sim::{FaultKind, Shutdown};
 use quorate::tell::NarrationSubject;
@@ -51,16 +53,12 @@ fn saved(session: &Session) -> Scenario {
         .unwrap_or_else(|why| panic!("the saved file opens: {why}"))
 }
 
-fn edit(edit: Edit) -> Intent {
-    Intent::Act(Action::Edit(edit, None))
+fn one_more_vote() -> Edit {
+    Edit::Set(Parameter::Weight(NodeId(0)), 4)
 }
 
-fn one_more_vote() -> Intent {
-    Intent::Set { parameter: Parameter::Weight(NodeId(0)), value: 4, gesture: None }
-}
-
-fn perform(session: &mut Session, intent: Intent) {
-    session.perform(intent).expect("a valid edit");
+fn perform(session: &mut Session, command: impl Into<Command>) {
+    session.perform(command.into()).expect("a valid edit");
     session.compute_to_completion();
 }
 
@@ -110,51 +108,56 @@ fn the_documents_use_every_field() {
 }
 
 /// Returns edits, each with the fields of the run that it may change or remove.
-fn edits() -> Vec<(Intent, &'static str)> {
+fn edits() -> Vec<(Edit, &'static str)> {
     let paxos = catalogue::find("multi-paxos").expect("a protocol");
     let of_nodes = "weights nodes thresholds quorums names liars lies sites arbiters changes beside";
     let of_protocol = "protocol thresholds quorums settings write_settings flaws script timers changes state lies \
                        logs arbiters priorities leader network beside";
     vec![
         (one_more_vote(), "weights thresholds beside"),
-        (edit(Edit::Weight(NodeId(1), 2)), "weights thresholds beside"),
-        (edit(Edit::Threshold(0, 2)), "thresholds"),
-        (edit(Edit::Quorums(None)), "quorums"),
-        (edit(Edit::Seed(8)), "seed"),
-        (edit(Edit::Duration(Span::ms(700))), "duration"),
-        (edit(Edit::Flaw("local-reads", false)), "flaws"),
-        (edit(Edit::Clients(Vec::new())), "clients"),
-        (edit(Edit::RemoveFault(0)), "faults beside"),
+        (Edit::Set(Parameter::Weight(NodeId(1)), 2), "weights thresholds beside"),
+        (Edit::Set(Parameter::Threshold(Some(0)), 2), "thresholds"),
+        (SetupEdit::Quorums(None).into(), "quorums"),
+        (SetupEdit::Seed(8).into(), "seed"),
+        (SetupEdit::Duration(Span::ms(700)).into(), "duration"),
+        (SetupEdit::Flaw("local-reads", false).into(), "flaws"),
+        (SetupEdit::Clients(Vec::new()).into(), "clients"),
+        (FaultEdit::Remove(0).into(), "faults beside"),
         (
-            Intent::Fail(FaultKind::Crash { node: NodeId(0), amnesia: false, shutdown: Shutdown::Clean }),
+            FaultEdit::permanent(FaultKind::Crash {
+                node: NodeId(0),
+                amnesia: false,
+                shutdown: Shutdown::Clean,
+            })
+            .into(),
             "faults beside",
         ),
-        (edit(Edit::RemoveChange(0)), "changes"),
-        (edit(Edit::Nodes(3)), of_nodes),
-        (edit(Edit::Nodes(7)), of_nodes),
-        (edit(Edit::Protocol(paxos)), of_protocol),
-        (edit(Edit::Beside(Some(paxos))), "beside"),
-        (edit(Edit::Beside(None)), "beside"),
-        (Intent::Rename(NodeId(4), "last".into()), "names"),
-        (Intent::Arrange(TopologyEdit::Honest), "liars lies"),
-        (Intent::Arrange(TopologyEdit::Remove("west".into())), "sites latencies"),
-        (Intent::SetScript("// Other.".into()), of_protocol),
+        (SetupEdit::RemoveChange(0).into(), "changes"),
+        (SetupEdit::Nodes(3).into(), of_nodes),
+        (SetupEdit::Nodes(7).into(), of_nodes),
+        (SetupEdit::Protocol(paxos).into(), of_protocol),
+        (SetupEdit::Beside(Some(paxos)).into(), "beside"),
+        (SetupEdit::Beside(None).into(), "beside"),
+        (Edit::Rename(NodeId(4), "last".into()), "names"),
+        (TopologyEdit::Honest.into(), "liars lies"),
+        (TopologyEdit::Remove("west".into()).into(), "sites latencies"),
+        (Edit::Script("// Other.".into()), of_protocol),
     ]
 }
 
 #[test]
 fn a_document_with_every_field_is_opened_edited_and_saved_whole() {
-    for (document, (intent, changed)) in
+    for (document, (edit, changed)) in
         documents().iter().flat_map(|own| edits().into_iter().map(move |edit| (own, edit)))
     {
         // An edit of the sites of a real cluster opens another scenario.
         let mut opened = read(document);
-        opened.cluster = opened.cluster.filter(|_| !matches!(intent, Intent::Arrange(_)));
+        opened.cluster = opened.cluster.filter(|_| !matches!(edit, Edit::Topology(_)));
         for is_authoring in [false, true] {
-            let about = format!("{} {intent:?} {is_authoring}", document["protocol"]);
+            let about = format!("{} {edit:?} {is_authoring}", document["protocol"]);
             let mut session = Session::new(opened.clone(), None);
-            session.apply(Action::Write(is_authoring));
-            session.perform(intent.clone()).expect("a valid edit");
+            session.apply(Lesson::Write(is_authoring));
+            session.perform(edit.clone().into()).expect("a valid edit");
             let file = saved(&session);
             let (before, after) = (written(&opened), written(&file));
             assert_eq!(authored(&after), authored(&before), "{about}");
@@ -167,9 +170,9 @@ fn a_document_with_every_field_is_opened_edited_and_saved_whole() {
             assert!(changed.contains("names") || file.names == opened.names, "{about}");
             let link = to_link(&with_variant_title(session.scenario(), session.origin()), None);
             assert_eq!(from_link(&link), Ok(Some((file.clone(), None))), "{about}");
-            session.apply(Action::Undo);
+            session.apply(History::Undo);
             assert_eq!(saved(&session), opened, "{about}");
-            session.apply(Action::Redo);
+            session.apply(History::Redo);
             assert_eq!(saved(&session), file, "{about}");
         }
     }
@@ -197,7 +200,7 @@ fn failures(scenario: &Scenario) -> Vec<String> {
 fn what_does_not_fit_is_reported_and_returns_when_it_fits_again() {
     let mut session = Session::new(short_lesson(), None);
     assert_eq!(failures(session.scenario()), [""; 0]);
-    perform(&mut session, edit(Edit::Nodes(3)));
+    perform(&mut session, SetupEdit::Nodes(3));
     let file = saved(&session);
     assert_eq!(
         failures(&file),
@@ -211,24 +214,24 @@ fn what_does_not_fit_is_reported_and_returns_when_it_fits_again() {
     let told: Vec<bool> =
         reopened.moments_of(&reopened.scenario().story).iter().map(Option::is_some).collect();
     assert_eq!(told, [true, false, false]);
-    perform(&mut reopened, edit(Edit::Nodes(5)));
+    perform(&mut reopened, SetupEdit::Nodes(5));
     assert_eq!(
         (&reopened.scenario().story, failures(reopened.scenario())),
         (&short_lesson().story, Vec::new())
     );
-    perform(&mut session, edit(Edit::Nodes(5)));
+    perform(&mut session, SetupEdit::Nodes(5));
     assert!(!session.is_edited());
 }
 
 #[test]
 fn a_value_that_the_author_sets_replaces_the_unfit_one() {
     let mut session = Session::new(short_lesson(), None);
-    session.apply(Action::Write(true));
-    perform(&mut session, edit(Edit::Nodes(3)));
+    session.apply(Lesson::Write(true));
+    perform(&mut session, SetupEdit::Nodes(3));
     let mut story = session.scenario().story.clone();
     story[1].show = [NodeId(0)].into_iter().collect();
-    perform(&mut session, edit(Edit::Story(story)));
-    perform(&mut session, edit(Edit::Unfit(Vec::new())));
+    perform(&mut session, TextEdit::Story(story));
+    perform(&mut session, TextEdit::Unfit(Vec::new()));
     assert_eq!(failures(&saved(&session)), [""; 0]);
 }
 
@@ -245,28 +248,28 @@ fn a_story_is_not_narrated_as_true_of_a_changed_run() {
     reopened.compute_to_completion();
     assert!(caption(&reopened).caption.text.contains("Five equal nodes."));
     assert!(caption(&reopened).caption.text.contains("Before the run was changed: "));
-    perform(&mut reopened, edit(Edit::Story(short_lesson().story)));
+    perform(&mut reopened, TextEdit::Story(short_lesson().story));
     assert!(!caption(&reopened).caption.text.contains("changed"), "the author has checked the story");
 }
 
 #[test]
 fn going_back_to_the_story_keeps_the_authors_edits() {
     let mut session = Session::new(short_lesson(), None);
-    session.apply(Action::Write(true));
-    perform(&mut session, edit(Edit::Seed(5)));
-    perform(&mut session, edit(Edit::Title(LocalizedText::new("Better", ""))));
-    session.apply(Action::Write(false));
+    session.apply(Lesson::Write(true));
+    perform(&mut session, SetupEdit::Seed(5));
+    perform(&mut session, TextEdit::Title(LocalizedText::new("Better", "")));
+    session.apply(Lesson::Write(false));
     let authored = saved(&session);
     perform(&mut session, one_more_vote());
     assert!(session.is_what_if());
-    session.apply(Action::Revert);
+    session.apply(History::Revert);
     assert_eq!((saved(&session), session.is_what_if()), (authored, false));
 }
 
 #[test]
 fn an_attempt_at_a_goal_is_saved_with_its_lesson() {
     let mut session = Session::new(short_lesson(), None);
-    session.apply(Action::Try(2));
+    session.apply(Lesson::Try(2));
     perform(&mut session, one_more_vote());
     assert_eq!((session.goal(), saved(&session).weights[0]), (Some(2), 4));
     assert_eq!(authored(&written(&saved(&session))), authored(&written(&short_lesson())));
@@ -275,17 +278,18 @@ fn an_attempt_at_a_goal_is_saved_with_its_lesson() {
 #[test]
 fn a_live_run_keeps_the_users_words() {
     let paxos = catalogue::find("multi-paxos").expect("a protocol");
-    for intent in [
-        LiveIntent::ApplyEdits(vec![Edit::Crash(NodeId(0))]),
-        LiveIntent::ChangeVotes(vec![(Parameter::Weight(NodeId(0)), 3)], None),
-        LiveIntent::SetNodeCount(3),
-        LiveIntent::SetRegions(true),
-        LiveIntent::SwitchProtocol(paxos),
-        LiveIntent::StartAgain,
-    ] {
+    let commands: [Command; 6] = [
+        FaultEdit::crash(NodeId(0)).into(),
+        Edit::Set(Parameter::Weight(NodeId(0)), 3).into(),
+        Sandbox::SetNodeCount(3).into(),
+        Sandbox::SetRegions(true).into(),
+        Sandbox::SwitchProtocol(paxos).into(),
+        Sandbox::StartAgain.into(),
+    ];
+    for command in commands {
         let mut session = SessionLoader::live(short_lesson(), Some(Time::ms(300)), || 0.0).finish();
-        perform(&mut session, Intent::Live(intent.clone()));
-        assert_eq!(authored(&written(&saved(&session))), authored(&written(&short_lesson())), "{intent:?}");
+        perform(&mut session, command.clone());
+        assert_eq!(authored(&written(&saved(&session))), authored(&written(&short_lesson())), "{command:?}");
     }
 }
 
@@ -301,10 +305,10 @@ fn a_link_has_the_words_once_and_those_of_the_gallery_by_name() {
         let (linked, _) = from_link(&link).expect("a link").expect("a scenario");
         assert_eq!((linked.story.is_empty(), is_short && link.len() < 500), (is_short, is_short), "{link}");
         let mut other = Session::new(linked, None);
-        other.apply(Action::MadeFrom(Box::new(original_from_link(&link).expect("one").expect("valid"))));
+        other.apply(Open::MadeFrom(Box::new(original_from_link(&link).expect("one").expect("valid"))));
         other.compute_to_completion();
         assert_eq!((saved(&other), other.what_changed().is_some()), (saved(&session), true));
-        other.apply(Action::Revert);
+        other.apply(History::Revert);
         assert_eq!(
             (&other.scenario().story, &other.scenario().weights),
             (&original.story, &original.weights)
@@ -317,6 +321,6 @@ fn claims_written_for_an_edited_gallery_scenario_are_displayed() {
     let mut session = Session::new(find("raft/leader-crash").expect("a scenario").clone(), None);
     perform(&mut session, one_more_vote());
     assert_eq!(session.first().scenario().claims, []);
-    perform(&mut session, edit(Edit::Claims(short_lesson().claims)));
+    perform(&mut session, TextEdit::Claims(short_lesson().claims));
     assert_eq!(session.first().scenario().claims, short_lesson().claims);
 }

@@ -1,12 +1,13 @@
 //! Nodes that lie: by running twice, by changing their messages, and to clients.
 
+use crate::support::session::Apply;
 use crate::support::systems;
 use quorate::catalogue::PROTOCOLS;
 use quorate::draw::{ClusterDiagram, DiagramInput, TapTarget};
 use quorate::model::{Forgery, Lang, Lie, NodeId, Time};
 use quorate::scenario::{InputError, Scenario, find, from_json, replay, to_json};
 use quorate::search::{Finder, FinderStatus, Options, Schedules};
-use quorate::session::{Action, Edit, Session, TopologyEdit};
+use quorate::session::{History, Lesson, ManualEdit, Session, SetupEdit, TopologyEdit};
 use quorate::sim::{Frame, Progress, RunPosition};
 use serde_json::{Value, json};
 
@@ -126,19 +127,19 @@ fn the_search_finds_the_sides_on_which_a_twin_breaks_raft() {
 fn twins_come_and_go_with_what_names_them() {
     let story = find("raft/one-liar").expect("a story");
     let mut session = Session::new(story.clone(), None);
-    session.apply(Action::Write(true));
+    session.apply(Lesson::Write(true));
     let is_readable =
         |session: &Session| from_json(&to_json(session.scenario())).as_ref() == Ok(&**session.scenario());
     for node in [1, 1, 3] {
-        session.arrange(&TopologyEdit::Twin(NodeId(node))).expect("a change");
+        session.perform(TopologyEdit::Twin(NodeId(node)).into()).expect("a change");
     }
-    session.apply(Action::Edit(Edit::Timeout(NodeId(4), 0), None));
+    session.apply(ManualEdit::Timeout(NodeId(4), 0));
     assert!(session.scenario().twins == [NodeId(0), NodeId(1)] && is_readable(&session));
-    session.arrange(&TopologyEdit::Honest).expect("a change");
+    session.perform(TopologyEdit::Honest.into()).expect("a change");
     assert!(session.scenario().twins.is_empty() && is_readable(&session));
     assert_eq!(session.scenario().manual_actions, story.manual_actions);
-    session.apply(Action::Undo);
-    session.apply(Action::Edit(Edit::Nodes(5), None));
+    session.apply(History::Undo);
+    session.apply(SetupEdit::Nodes(5));
     assert!(session.scenario().twins.is_empty() && is_readable(&session));
     assert_eq!(session.scenario().manual_actions, story.manual_actions, "no new node inherits from a twin");
 }
@@ -215,11 +216,11 @@ fn lies_are_told_and_retracted_and_go_with_their_liar() {
         how: Forgery::Value,
     };
     for told in [lie(4), lie(4), lie(2), Lie::Answers { from: NodeId(0) }] {
-        _ = session.arrange(&TopologyEdit::Tell(told));
+        _ = session.perform(TopologyEdit::Tell(told).into());
     }
     assert_eq!(session.scenario().lies, [lie(4), Lie::Answers { from: NodeId(0) }]);
-    session.arrange(&TopologyEdit::Retract(Lie::Answers { from: NodeId(0) })).expect("a change");
+    session.perform(TopologyEdit::Retract(Lie::Answers { from: NodeId(0) }).into()).expect("a change");
     assert_eq!(from_json(&to_json(session.scenario())).expect("a scenario").lies, [lie(4)]);
-    session.arrange(&TopologyEdit::Honest).expect("a change");
+    session.perform(TopologyEdit::Honest.into()).expect("a change");
     assert_eq!(session.scenario().lies, []);
 }

@@ -3,10 +3,11 @@
 use super::answers::more;
 use super::causes::{assert_has, bars, scenario};
 use super::parameters::{S1, set};
+use crate::support::session::Apply;
 use quorate::explain::ChangeEffect;
 use quorate::model::Lang;
 use quorate::scenario::{find, to_json};
-use quorate::session::{Action, Session};
+use quorate::session::{Open, Session};
 use serde_json::{Value, json};
 
 /// A session in which a document has got other fields. Settings are merged.
@@ -19,7 +20,7 @@ fn edited(original: Value, patch: Value) -> Session {
         }
     }
     let mut session = Session::new(scenario(document), None);
-    session.apply(Action::MadeFrom(Box::new(scenario(original))));
+    session.apply(Open::MadeFrom(Box::new(scenario(original))));
     session.compute_to_completion();
     session
 }

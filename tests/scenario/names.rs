@@ -1,11 +1,12 @@
 //! The names of nodes, clients, values and roles: they stand wherever ids may, unfit ones are refused,
 //! and they stay text in a picture.
 
+use crate::support::session::Apply;
 use quorate::ask::Run;
 use quorate::draw::{Picture, PictureContent, PictureSubject, Theme};
 use quorate::model::{Lang, NodeId};
 use quorate::scenario::{InputError, Scenario, find, from_json, gallery, replay, to_json};
-use quorate::session::{Action, Edit, Session};
+use quorate::session::{Session, SetupEdit};
 use quorate::sim::Frame;
 use quorate::sweep::{Axis, Sweep};
 use serde_json::{Value, json};
@@ -157,7 +158,7 @@ fn names_change_no_run_and_stay_with_their_client() {
         ["rice", "soup"]
     );
     let mut session = Session::new(scenario.clone(), None);
-    session.apply(Action::Edit(Edit::Clients(scenario.clients[1..].to_vec()), None));
+    session.apply(SetupEdit::Clients(scenario.clients[1..].to_vec()));
     let saved: Value = serde_json::from_str(&to_json(session.scenario())).expect("JSON");
     assert_eq!(saved["clients"], json!([clients[1]]));
 }

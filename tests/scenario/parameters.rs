@@ -1,9 +1,10 @@
 //! Setting weights, thresholds and times of faults in a session, and what is said about it.
 
 use super::answers::more;
+use crate::support::session::Apply;
 use quorate::model::{Lang, NodeId, Time};
 use quorate::scenario::{GalleryTour, Parameter, Scenario, View, find, from_json, from_link, to_link};
-use quorate::session::{Action, Edit, Intent, Session, Side};
+use quorate::session::{Command, Edit, History, Lesson, Playback, Session, SetupEdit, Side, VotesEdit};
 use quorate::tell::Reader;
 
 pub(super) const S1: Parameter = Parameter::Weight(NodeId(0));
@@ -11,7 +12,7 @@ pub(super) const S1: Parameter = Parameter::Weight(NodeId(0));
 /// A session in which the story is told.
 pub(super) fn told(scenario: &Scenario) -> Session {
     let mut session = Session::new(scenario.clone(), None);
-    session.apply(Action::Read(Reader { answers: true, ..Reader::default() }));
+    session.apply(Playback::Read(Reader { answers: true, ..Reader::default() }));
     session.compute_to_completion();
     session
 }
@@ -21,7 +22,7 @@ fn in_both() -> Session {
 }
 
 pub(super) fn set(session: &mut Session, parameter: Parameter, value: u64) {
-    session.perform(Intent::Set { parameter, value, gesture: None }).expect("no refusal");
+    session.perform(Edit::Set(parameter, value).into()).expect("no refusal");
     session.compute_to_completion();
 }
 
@@ -35,7 +36,7 @@ pub(super) fn reply(session: &Session) -> String {
 }
 
 #[test]
-fn a_majority_follows_the_weights_but_not_an_edit_of_a_weight() {
+fn a_majority_follows_the_weights_unless_the_thresholds_are_locked() {
     let mut session = in_both();
     set(&mut session, S1, 3);
     assert_eq!(session.scenario().thresholds, [4, 4]);
@@ -43,9 +44,9 @@ fn a_majority_follows_the_weights_but_not_an_edit_of_a_weight() {
         reply(&session),
         "The cluster tolerates 1 crash instead of 2. The gain: the smallest quorum has 2 nodes instead of 3."
     );
-    session.apply(Action::Undo);
-    session.apply(Action::Edit(Edit::Weight(NodeId(0), 3), None));
-    session.compute_to_completion();
+    session.apply(History::Undo);
+    session.allow(vec!["weights"]);
+    set(&mut session, S1, 3);
     assert_eq!(session.scenario().thresholds, [3, 3]);
     assert_eq!(reply(&session), "Quorums no longer overlap, so this configuration is unsafe.");
 }
@@ -81,7 +82,7 @@ fn a_pinned_threshold_stays_also_where_it_is_a_majority_by_chance_and_in_a_link(
             session.what_changed_for_headline().map(|told| (told.comparison.is_alarming(), told.view)),
             Some((true, View::Quorums))
         );
-        session.perform(Intent::Unpin).expect("no refusal");
+        session.perform(VotesEdit::ResetThresholds.into()).expect("no refusal");
         set(&mut session, S1, 7);
         assert_eq!(session.scenario().thresholds, [6, 6]);
     }
@@ -91,7 +92,7 @@ fn a_pinned_threshold_stays_also_where_it_is_a_majority_by_chance_and_in_a_link(
 fn a_written_threshold_is_pinned_and_so_is_every_one_in_a_goal_or_where_only_weights_may_change() {
     let written = from_json(r#"{"version": 1, "protocol": "raft", "thresholds": {"commit": 3}}"#);
     let (mut in_goal, mut embedded) = (in_both(), in_both());
-    in_goal.apply(Action::Try(9));
+    in_goal.apply(Lesson::Try(9));
     embedded.allow(vec!["weights"]);
     for (mut session, thresholds) in
         [(told(&written.expect("a scenario")), [4, 3]), (in_goal, [3, 3]), (embedded, [3, 3])]
@@ -106,12 +107,12 @@ fn a_written_threshold_is_pinned_and_so_is_every_one_in_a_goal_or_where_only_wei
 #[test]
 fn the_second_protocol_follows_too_and_a_fork_alone() {
     let mut session = in_both();
-    session.apply(Action::Edit(Edit::Beside(quorate::catalogue::find("multi-paxos")), None));
+    session.apply(SetupEdit::Beside(quorate::catalogue::find("multi-paxos")));
     set(&mut session, S1, 3);
     assert_eq!(session.scenario().swapped().expect("a second protocol").thresholds, [4, 4]);
     let mut session = in_both();
-    session.apply(Action::Edit(Edit::Fork, None));
-    session.apply(Action::Look(Side::Second));
+    session.apply(SetupEdit::Fork);
+    session.apply(Playback::Look(Side::Second));
     set(&mut session, S1, 3);
     let fork = session.scenario().swapped().expect("a fork");
     assert_eq!((&session.scenario().thresholds[..], &fork.thresholds[..]), (&[3, 3][..], &[4, 4][..]));
@@ -128,14 +129,14 @@ fn a_lowered_threshold_is_answered_with_what_broke_at_its_moment() {
 #[test]
 fn a_moved_crash_is_told_until_the_run_moves_on_and_undo_returns_to_the_story() {
     let mut session = in_both();
-    session.apply(Action::Tell(2));
+    session.apply(Playback::Tell(2));
     let place = (session.frame().at, session.narration_step_index());
     set(&mut session, Parameter::Start(1), 314_000);
     assert_eq!(headline(&session), "Write “c” times out and needs a retry.");
     assert!((Time::ms(314)..Time::ms(500)).contains(&session.frame().at));
-    session.apply(Action::Tell(1));
+    session.apply(Playback::Tell(1));
     assert_eq!(session.what_changed_for_headline(), None);
-    session.apply(Action::Undo);
+    session.apply(History::Undo);
     session.compute_to_completion();
     assert_eq!((session.frame().at, session.narration_step_index()), place);
 }
@@ -143,7 +144,7 @@ fn a_moved_crash_is_told_until_the_run_moves_on_and_undo_returns_to_the_story() 
 #[test]
 fn the_playhead_of_the_workbench_stays() {
     let mut session = Session::new(find("raft/in-both").expect("a scenario").clone(), Some(Time::ms(900)));
-    session.apply(Action::Read(Reader { answers: false, ..Reader::default() }));
+    session.apply(Playback::Read(Reader { answers: false, ..Reader::default() }));
     set(&mut session, Parameter::Start(1), 314_000);
     assert_eq!(session.frame().at, Time::ms(900));
     let reply = session.reply(Side::First, Lang::En);
@@ -162,7 +163,7 @@ fn every_value_leaves_a_scenario_that_can_be_read_and_undone() {
             from_link(&to_link(session.scenario(), None)).expect("a valid link").expect("a scenario");
         assert_eq!(linked, **session.scenario(), "{parameter:?} = {value}");
         assert!(!headline(&session).is_empty());
-        session.apply(Action::Undo);
+        session.apply(History::Undo);
         assert!(!session.is_edited());
     }
     for missing in [Parameter::Start(2), Parameter::Weight(NodeId(5)), Parameter::Threshold(Some(2))] {
@@ -178,7 +179,7 @@ fn a_released_pin_stays_released_at_the_opened_weights() {
         r#"{"version": 1, "protocol": "raft", "nodes": 5, "thresholds": {"elect": 3, "commit": 3}}"#;
     let mut session = told(&from_json(document).expect("a scenario"));
     set(&mut session, S1, 3);
-    session.perform(Intent::Unpin).expect("no refusal");
+    session.perform(VotesEdit::ResetThresholds.into()).expect("no refusal");
     set(&mut session, S1, 1);
     set(&mut session, S1, 3);
     assert_eq!(session.scenario().thresholds, [4, 4]);
@@ -187,9 +188,9 @@ fn a_released_pin_stays_released_at_the_opened_weights() {
 #[test]
 fn each_side_of_a_fork_has_its_own_pins() {
     let mut session = told(&find("raft/in-both").expect("a scenario").forked());
-    session.apply(Action::Look(Side::Second));
+    session.apply(Playback::Look(Side::Second));
     set(&mut session, Parameter::Threshold(None), 4);
-    session.apply(Action::Look(Side::First));
+    session.apply(Playback::Look(Side::First));
     set(&mut session, S1, 5);
     let scenario = session.scenario();
     assert_eq!(scenario.thresholds, [5, 5]);
@@ -203,18 +204,18 @@ fn the_pins_of_a_fork_are_undone_and_linked_with_their_side() {
     let pins = |scenario: &Scenario| {
         [scenario.is_threshold_pinned(0), scenario.swapped().expect("a fork").is_threshold_pinned(0)]
     };
-    session.apply(Action::Look(Side::Second));
+    session.apply(Playback::Look(Side::Second));
     set(&mut session, Parameter::Threshold(None), 4);
-    session.apply(Action::Look(Side::First));
+    session.apply(Playback::Look(Side::First));
     set(&mut session, S1, 2);
-    session.apply(Action::Look(Side::Second));
-    session.apply(Action::Undo);
+    session.apply(Playback::Look(Side::Second));
+    session.apply(History::Undo);
     assert_eq!(pins(session.scenario()), [false, false]);
     for (side, expected) in [(Side::Second, [false, true]), (Side::First, [true, false])] {
         let mut session = Session::new(forked.clone(), None);
         // Otherwise the mark's way back would lead to the scenario as it was opened.
-        session.apply(Action::Edit(Edit::Seed(9), None));
-        session.apply(Action::Look(side));
+        session.apply(SetupEdit::Seed(9));
+        session.apply(Playback::Look(side));
         set(&mut session, Parameter::Threshold(None), 4);
         set(&mut session, Parameter::Threshold(None), 3);
         let (linked, _) = from_link(&to_link(session.scenario(), None)).expect("a link").expect("a scenario");
@@ -226,10 +227,10 @@ fn the_pins_of_a_fork_are_undone_and_linked_with_their_side() {
 fn a_swipe_that_reaches_a_goal_is_played_first() {
     let swiped = || {
         let mut session = in_both();
-        session.apply(Action::SeekPast(Time::ms(800)));
-        session.apply(Action::Try(8));
+        session.apply(Playback::SeekPast(Time::ms(800)));
+        session.apply(Lesson::Try(8));
         for edit in session.edits_to_partition([NodeId(1), NodeId(2)].into_iter().collect()) {
-            session.apply(Action::Edit(edit, Some(1)));
+            session.apply(Command::edit(edit, Some(1)));
         }
         assert!(session.is_playing_to_goal() && session.frame().at < Time::ms(810));
         session
@@ -241,17 +242,17 @@ fn a_swipe_that_reaches_a_goal_is_played_first() {
     }
     assert!((190..220).contains(&frames), "{frames}");
     let mut skipped = swiped();
-    skipped.apply(Action::Tell(1));
+    skipped.apply(Playback::Tell(1));
     for session in [&watched, &skipped] {
         assert!(!session.playback().playing && session.trial().is_some_and(|(_, trial)| trial.is_reached()));
         assert!(session.frame().at > Time::ms(1_350) && session.frame().at == watched.frame().at);
     }
     let mut sought = swiped();
-    sought.apply(Action::Seek(Time::ms(2_000)));
+    sought.apply(Playback::Seek(Time::ms(2_000)));
     sought.tick(20.0, || true);
     assert_eq!(sought.frame().at, Time::ms(2_000));
     let mut undone = swiped();
-    undone.apply(Action::Undo);
+    undone.apply(History::Undo);
     assert!(!undone.playback().playing && undone.trial().is_some_and(|(_, trial)| !trial.is_reached()));
 }
 

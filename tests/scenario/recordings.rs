@@ -1,11 +1,12 @@
 //! Recordings of real clusters: reading, playing, checking and refusing them.
 
+use crate::support::session::Apply;
 use quorate::ask::Run;
 use quorate::check::linear::{Budget, LinearizabilityVerdict};
 use quorate::history::recording::{Reader, is_recording, read};
 use quorate::model::{Lang, NodeId, Time};
-use quorate::scenario::{self, Scenario};
-use quorate::session::{Action, Edit, Session};
+use quorate::scenario::{self, Parameter, Scenario};
+use quorate::session::{Edit, FaultEdit, History, Open, Rejected, Session, SetupEdit};
 use quorate::sim::{Frame, Health, RecordKind, RunPosition};
 use serde_json::Value;
 use std::collections::BTreeSet;
@@ -178,15 +179,17 @@ fn the_example_of_the_book_has_a_stale_read_and_no_change_to_it_panics() {
 #[test]
 fn a_session_refuses_edits_and_keeps_the_work_before() {
     let mut session = Session::new(scenario::find("raft/first-election").expect("a scenario").clone(), None);
-    session.apply(Action::Edit(Edit::Weight(NodeId(0), 3), None));
+    session.apply(Edit::Set(Parameter::Weight(NodeId(0)), 3));
     let work = Rc::clone(session.scenario());
-    session.apply(Action::Open(Box::new(opened(ETCD)), None));
+    session.apply(Open::Scenario(Box::new(opened(ETCD)), None));
     assert!(session.frame().nodes[0].leads);
-    for edit in [Edit::Weight(NodeId(0), 2), Edit::RemoveFault(0), Edit::Nodes(5)] {
-        session.apply(Action::Edit(edit, None));
-        assert!(session.take_rejected_field().is_some() && !session.is_edited());
+    for edit in
+        [Edit::Set(Parameter::Weight(NodeId(0)), 2), FaultEdit::Remove(0).into(), SetupEdit::Nodes(5).into()]
+    {
+        assert_eq!(session.perform(edit.into()), Err(Rejected::Locked("recording")));
+        assert!(!session.is_edited());
     }
-    session.apply(Action::Undo);
+    session.apply(History::Undo);
     assert!(Rc::ptr_eq(session.scenario(), &work) && session.may_change());
 }
 

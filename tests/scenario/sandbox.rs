@@ -5,12 +5,17 @@ mod picture;
 mod present;
 mod truth;
 
+use crate::support::session::Apply;
 use quorate::catalogue::{PROTOCOLS, find};
 use quorate::model::{Lang, NodeId, NodeSet, SettingValue, Span, Time};
 use quorate::scenario::{Parameter, Scenario, from_json, from_link, read, to_json, to_link};
-use quorate::session::{Action, Edit, Intent, LiveIntent, Session, SessionLoader, Side, Speed};
+use quorate::session::{
+    Command, Edit, FaultEdit, History, Lesson, ManualEdit, Playback, Rejected, Sandbox, Session,
+    SessionLoader, SetupEdit, Side, Speed, VotesEdit,
+};
 use quorate::sim::{Health, Progress};
 use quorate::status::{LiveStatus, ServiceState, Suggestion};
+use quorate::tell::Reader;
 use quorate::verdict::RunSummary;
 
 /// The wall time of a frame, in ms.
@@ -18,7 +23,7 @@ const FRAME_MS: f64 = 50.0;
 
 fn live(scenario: Scenario, at: Option<Time>) -> Session {
     let mut session = SessionLoader::live(scenario, at, || 0.0).finish();
-    session.apply(Action::Play);
+    session.apply(Playback::Play);
     settle(&mut session);
     session
 }
@@ -40,26 +45,24 @@ fn play(session: &mut Session, ms: u64) {
     }
 }
 
-fn perform(session: &mut Session, intent: LiveIntent) {
-    session.perform(Intent::Live(intent)).expect("a valid intent");
+fn act(session: &mut Session, command: impl Into<Command>) {
+    session.perform(command.into()).expect("an allowed command");
     settle(session);
-}
-
-fn act(session: &mut Session, edit: Edit) {
-    perform(session, LiveIntent::ApplyEdits(vec![edit]));
 }
 
 fn cut_off(session: &mut Session, nodes: NodeSet) {
-    perform(session, LiveIntent::ApplyEdits(session.edits_to_partition(nodes)));
+    act(session, Edit::Faults(session.edits_to_partition(nodes)));
 }
 
+/// Sets a parameter in the Details view, where it is always a what-if.
 fn set(session: &mut Session, parameter: Parameter, value: u64) {
-    session.perform(Intent::Set { parameter, value, gesture: None }).expect("a valid value");
-    settle(session);
+    session.apply(Playback::Read(Reader { answers: false, ..Reader::default() }));
+    act(session, Edit::Set(parameter, value));
+    session.apply(Playback::Read(Reader::default()));
 }
 
 fn weigh(session: &mut Session, node: u8, weight: u64) {
-    perform(session, LiveIntent::ChangeVotes(vec![(Parameter::Weight(NodeId(node)), weight)], None));
+    act(session, Edit::Set(Parameter::Weight(NodeId(node)), weight));
 }
 
 fn status(session: &Session) -> &LiveStatus {
@@ -97,9 +100,9 @@ fn every_sandbox_works_at_every_size_and_grows_into_the_run_of_its_document() {
     for entry in PROTOCOLS {
         for nodes in [entry.sandbox.min_nodes.max(2), entry.sandbox.weights.len(), 9] {
             let mut session = sandbox(entry.id);
-            perform(&mut session, LiveIntent::SetNodeCount(nodes));
-            session.apply(Action::SetSpeed(Speed::Ratio(1.0)));
-            session.apply(Action::Play);
+            act(&mut session, Sandbox::SetNodeCount(nodes));
+            session.apply(Playback::SetSpeed(Speed::Ratio(1.0)));
+            session.apply(Playback::Play);
             play(&mut session, 3_500);
             let is_fine = matches!(
                 status(&session).facts.state,
@@ -121,16 +124,16 @@ fn every_sandbox_works_at_every_size_and_grows_into_the_run_of_its_document() {
 fn growing_is_neither_an_edit_nor_an_undo_step() {
     let mut session = sandbox("raft");
     play(&mut session, 4_000);
-    session.apply(Action::Pause);
+    session.apply(Playback::Pause);
     settle(&mut session);
     assert_eq!((session.is_edited(), session.can_undo_redo()), (false, (false, false)));
     assert_eq!(session.scenario().duration.0, (session.frame().at + Span::ms(2_000)).0);
     assert_eq!(to_link(session.scenario_at_last_edit(), None), "#scenario=raft/sandbox");
     assert!(session.run().memo().is_none(), "the recovery check needs a finished run");
     let paused = session.frame().at;
-    session.apply(Action::Seek(Time::ms(9_000)));
+    session.apply(Playback::Seek(Time::ms(9_000)));
     assert_eq!(session.frame().at, paused);
-    (0..40).for_each(|_| session.apply(Action::Step(1)));
+    (0..40).for_each(|_| session.apply(Playback::Step(1)));
     assert!(session.frame().at > paused + Span::ms(100) && !session.playback().playing);
 }
 
@@ -139,23 +142,23 @@ fn a_crash_lasts_until_the_restart_and_an_action_after_a_rewind_replaces_the_fut
     let mut session = sandbox("raft");
     play(&mut session, 500);
     let first = leader(&session);
-    act(&mut session, Edit::Crash(first));
+    act(&mut session, FaultEdit::crash(first));
     play(&mut session, 2_000);
     assert_eq!(
         (status(&session).facts.state, status(&session).suggestions[0]),
         (ServiceState::Serving, Suggestion::Restart(NodeSet::only(first)))
     );
-    act(&mut session, Edit::Recover(first));
+    act(&mut session, FaultEdit::Recover(first));
     play(&mut session, 200);
     cut_off(&mut session, NodeSet::full(2));
     let before = session.scenario().faults.clone();
-    session.apply(Action::Seek(Time::ms(1_500)));
-    act(&mut session, Edit::Pause(NodeId(4)));
+    session.apply(Playback::Seek(Time::ms(1_500)));
+    act(&mut session, FaultEdit::pause(NodeId(4)));
     assert_eq!(Vec::from_iter(session.scenario().faults.iter().map(|own| own.until)), [None, None]);
     play(&mut session, 2_000);
     assert_eq!(session.frame().nodes[first.index()].health, Health::Crashed);
     assert!(session.what_changed().is_none());
-    session.apply(Action::Undo);
+    session.apply(History::Undo);
     assert_eq!(session.scenario().faults, before);
 }
 
@@ -164,7 +167,7 @@ fn a_what_if_is_compared_up_to_the_playhead_and_keeps_the_live_actions_in_both_r
     let mut session = sandbox("raft");
     play(&mut session, 500);
     let first = leader(&session);
-    act(&mut session, Edit::Crash(first));
+    act(&mut session, FaultEdit::crash(first));
     play(&mut session, 4_000);
     let now = session.frame().at;
     set(&mut session, Parameter::Weight(first), 5);
@@ -174,7 +177,7 @@ fn a_what_if_is_compared_up_to_the_playhead_and_keeps_the_live_actions_in_both_r
         (1, now, now)
     );
     assert!(changed.cause.round.is_some() && !session.playback().playing && session.frame().at == now);
-    session.apply(Action::Play);
+    session.apply(Playback::Play);
     play(&mut session, 500);
     assert!(session.what_changed().is_none());
     assert!(text(&session).contains("4 of the 5 votes"), "{}", text(&session));
@@ -197,8 +200,8 @@ fn two_nodes_carry_on_against_three_in_raft_and_then_in_multi_paxos() {
             "{}",
             text(&session)
         );
-        perform(&mut session, LiveIntent::SwitchProtocol(find(next).expect("a protocol")));
-        session.apply(Action::Play);
+        act(&mut session, Sandbox::SwitchProtocol(find(next).expect("a protocol")));
+        session.apply(Playback::Play);
     }
 }
 
@@ -212,7 +215,7 @@ fn a_violation_pauses_the_run_and_is_not_forgotten() {
     let violation = session.run().violations()[0].clone();
     assert_eq!((session.playback().playing, session.frame().at), (false, violation.at));
     assert!(text(&session).starts_with(&violation.witness.sentence(Lang::En)));
-    session.apply(Action::Play);
+    session.apply(Playback::Play);
     play(&mut session, 5);
     assert!(text(&session).contains("was violated at"), "{}", text(&session));
 }
@@ -221,18 +224,18 @@ fn a_violation_pauses_the_run_and_is_not_forgotten() {
 fn a_link_opens_at_its_moment_and_starting_again_can_be_undone() {
     let mut session = sandbox("zab");
     play(&mut session, 600);
-    act(&mut session, Edit::Crash(NodeId(4)));
+    act(&mut session, FaultEdit::crash(NodeId(4)));
     play(&mut session, 4_000);
     let link = to_link(session.scenario_at_last_edit(), Some(session.frame().at)) + "&live=1";
     let (scenario, at) = from_link(&link).expect("a valid link").expect("a scenario");
     let opened = live(scenario, at);
     assert_eq!((opened.frame().event, text(&opened)), (session.frame().event, text(&session)));
-    perform(&mut session, LiveIntent::StartAgain);
+    act(&mut session, Sandbox::StartAgain);
     assert_eq!(
         (session.frame().at, session.is_edited(), session.scenario().faults.len()),
         (Time(0), false, 0)
     );
-    session.apply(Action::Undo);
+    session.apply(History::Undo);
     settle(&mut session);
     assert_eq!((Some(session.frame().at), text(&session)), (at, text(&opened)));
 }
@@ -240,10 +243,10 @@ fn a_link_opens_at_its_moment_and_starting_again_can_be_undone() {
 #[test]
 fn a_run_stops_before_it_becomes_large() {
     let mut session = sandbox("dynamic-voting");
-    session.apply(Action::SetSpeed(Speed::Ratio(Speed::MOST)));
+    session.apply(Playback::SetSpeed(Speed::Ratio(Speed::MOST)));
     play(&mut session, 600_000);
     assert!(session.has_reached_live_limit() && !session.is_large() && !session.playback().playing);
-    perform(&mut session, LiveIntent::StartAgain);
+    act(&mut session, Sandbox::StartAgain);
     assert!(!session.has_reached_live_limit());
     let linked = live(Scenario::clone(session.scenario()), Some(Time::ms(590_000)));
     assert!(
@@ -256,7 +259,7 @@ fn paxos_offers_another_proposal_which_learns_the_chosen_value() {
     let mut session = sandbox("paxos");
     play(&mut session, 400);
     let Suggestion::Propose(node) = status(&session).suggestions[0] else { panic!("{}", text(&session)) };
-    act(&mut session, Edit::Write(node, Default::default(), None));
+    act(&mut session, ManualEdit::Write(node, Default::default(), None));
     play(&mut session, 400);
     assert!(text(&session).contains("“b” got the reply “a”"), "{}", text(&session));
 }
@@ -264,8 +267,8 @@ fn paxos_offers_another_proposal_which_learns_the_chosen_value() {
 #[test]
 fn transactions_that_abort_are_not_said_to_commit() {
     let mut session = sandbox("two-phase-commit");
-    session.apply(Action::Edit(Edit::Setting("no_voters", SettingValue::Number(1)), None));
-    session.apply(Action::Play);
+    session.apply(SetupEdit::Setting("no_voters", SettingValue::Number(1)));
+    session.apply(Playback::Play);
     play(&mut session, 1_000);
     assert_eq!(status(&session).facts.state, ServiceState::Failing);
 }
@@ -273,15 +276,15 @@ fn transactions_that_abort_are_not_said_to_commit() {
 #[test]
 fn each_side_of_a_fork_has_its_own_undo() {
     let mut session = sandbox("raft");
-    session.apply(Action::Edit(Edit::Fork, None));
-    session.apply(Action::Play);
+    session.apply(SetupEdit::Fork);
+    session.apply(Playback::Play);
     for (side, node) in [(Side::First, 0), (Side::Second, 3)] {
         play(&mut session, 300);
-        session.apply(Action::Look(side));
-        act(&mut session, Edit::Crash(NodeId(node)));
+        session.apply(Playback::Look(side));
+        act(&mut session, FaultEdit::crash(NodeId(node)));
     }
-    session.apply(Action::Look(Side::First));
-    session.apply(Action::Undo);
+    session.apply(Playback::Look(Side::First));
+    session.apply(History::Undo);
     assert_eq!(
         [Side::First, Side::Second].map(|side| session.lab(side).expect("a lab").scenario().faults.len()),
         [0, 1]
@@ -293,15 +296,15 @@ fn a_what_if_ignores_later_repairs_and_can_be_stepped_through() {
     let headlines = [false, true].map(|is_repaired| {
         let mut session = sandbox("raft");
         play(&mut session, 500);
-        act(&mut session, Edit::Crash(NodeId(1)));
+        act(&mut session, FaultEdit::crash(NodeId(1)));
         play(&mut session, 1_500);
         if is_repaired {
-            act(&mut session, Edit::Recover(NodeId(1)));
+            act(&mut session, FaultEdit::Recover(NodeId(1)));
         }
-        session.apply(Action::Seek(Time::ms(1_000)));
+        session.apply(Playback::Seek(Time::ms(1_000)));
         set(&mut session, Parameter::Weight(NodeId(1)), 5);
-        session.apply(Action::Seek(Time::ms(400)));
-        session.apply(Action::Step(1));
+        session.apply(Playback::Seek(Time::ms(400)));
+        session.apply(Playback::Step(1));
         assert_eq!(session.seekable_end(), Time::ms(1_000));
         session.what_changed().expect("a comparison").headline.clone()
     });
@@ -312,21 +315,21 @@ fn a_what_if_ignores_later_repairs_and_can_be_stepped_through() {
 fn mysql_needs_a_promotion() {
     let mut session = sandbox("mysql-semisync");
     play(&mut session, 500);
-    act(&mut session, Edit::Crash(NodeId(0)));
+    act(&mut session, FaultEdit::crash(NodeId(0)));
     let Suggestion::Promote(node, timer) = status(&session).suggestions[0] else {
         panic!("{}", text(&session))
     };
-    act(&mut session, Edit::Timeout(node, timer));
+    act(&mut session, ManualEdit::Timeout(node, timer));
     play(&mut session, 1_500);
     assert_eq!((leader(&session), status(&session).facts.state), (node, ServiceState::Serving));
-    act(&mut session, Edit::Recover(NodeId(0)));
+    act(&mut session, FaultEdit::Recover(NodeId(0)));
     play(&mut session, 500);
     assert!(text(&session).contains("can diverge"), "{}", text(&session));
     for _ in 0..2 {
         let Suggestion::Follow(other, timer) = status(&session).suggestions[0] else {
             panic!("{}", text(&session))
         };
-        act(&mut session, Edit::Timeout(other, timer));
+        act(&mut session, ManualEdit::Timeout(other, timer));
         play(&mut session, 500);
     }
     assert_eq!(status(&session).facts.leaders, NodeSet::only(node));
@@ -338,12 +341,12 @@ fn the_recent_summary_agrees_with_that_of_the_whole_run() {
     for entry in PROTOCOLS {
         for lost in [1, 3] {
             let mut session = sandbox(entry.id);
-            session.apply(Action::SetSpeed(Speed::Ratio(1.0)));
+            session.apply(Playback::SetSpeed(Speed::Ratio(1.0)));
             play(&mut session, 600);
-            NodeId::all(lost).for_each(|node| act(&mut session, Edit::Crash(node)));
+            NodeId::all(lost).for_each(|node| act(&mut session, FaultEdit::crash(node)));
             for ms in [9_000, 13_000, 17_000, 8_500] {
                 let (from, now) = (Time::ms(ms - 3_000), Time::ms(ms));
-                session.apply(Action::SeekPast(now));
+                session.apply(Playback::SeekPast(now));
                 settle(&mut session);
                 let facts = |summary: &RunSummary| {
                     let periods = summary.outages.iter().flat_map(|outage| outage.merged_periods());

@@ -1,11 +1,15 @@
 //! Random actions on a session: nothing panics, and every result can be saved and shared.
 
 use crate::support::any_scenario::{self, Dice};
+use crate::support::session::Apply;
 use quorate::catalogue::PROTOCOLS;
 use quorate::model::{Key, NodeId, NodeSet, Op, SettingKind, SettingValue, Span, SpanRange, Time, Value};
 use quorate::quorum::Rule;
-use quorate::scenario::{DOCUMENT_MAX, Scenario, from_json, to_json, to_json_pretty};
-use quorate::session::{Action, Edit, Selection, Session, Speed};
+use quorate::scenario::{DOCUMENT_MAX, Parameter, Scenario, from_json, to_json, to_json_pretty};
+use quorate::session::{
+    Command, Edit, FaultEdit, History, Lesson, ManualEdit, Open, Playback, Selection, Session, SetupEdit,
+    Speed, VotesEdit,
+};
 use quorate::sim::{
     ClientPlan, Delay, Fault, FaultKind, ManualAction, MessageName, MessageSelector, Network, Pace,
     PlannedReconfiguration, ReconfigurationMethod, Shutdown, WorkloadKind,
@@ -112,59 +116,60 @@ fn edit(dice: &mut Dice, now: &Scenario, other: &Scenario) -> Edit {
     let place = [0, 1, 2, 3, 200, usize::MAX][dice.below(6) as usize];
     let taken = dice.below(2) == 0;
     match dice.below(29) {
-        0 => Edit::Protocol(&PROTOCOLS[dice.below(PROTOCOLS.len() as u64) as usize]),
-        1 => Edit::Nodes([0, 2, 4, 5, 9, 101, usize::MAX][dice.below(7) as usize]),
-        2 => Edit::Weight(node, odd(dice) as u8),
-        3 => Edit::Threshold(place, odd(dice) as u32),
-        4 if taken => Edit::Network(other.network.clone()),
-        4 => Edit::Network(Network {
+        0 => SetupEdit::Protocol(&PROTOCOLS[dice.below(PROTOCOLS.len() as u64) as usize]).into(),
+        1 => SetupEdit::Nodes([0, 2, 4, 5, 9, 101, usize::MAX][dice.below(7) as usize]).into(),
+        2 => Edit::Set(Parameter::Weight(node), odd(dice)),
+        3 => Edit::Set(Parameter::Threshold(Some(place)), odd(dice)),
+        4 if taken => SetupEdit::Network(other.network.clone()).into(),
+        4 => SetupEdit::Network(Network {
             delay: odd_delay(dice),
             own: other.network.own.clone(),
             clients: odd_delay(dice),
             loss_ppm: odd(dice) as u32,
             duplicate_ppm: odd(dice) as u32,
             fifo: true,
-        }),
-        5 => Edit::Disk(if taken { other.disk.clone() } else { odd_delay(dice) }),
-        6 if taken => Edit::Clients(other.clients.clone()),
-        6 => Edit::Clients((0..dice.below(4) * 12).map(|_| odd_client(dice)).collect()),
-        7 => Edit::Seed(odd(dice)),
-        8 => Edit::Duration(Span(odd(dice))),
+        })
+        .into(),
+        5 => SetupEdit::Disk(if taken { other.disk.clone() } else { odd_delay(dice) }).into(),
+        6 if taken => SetupEdit::Clients(other.clients.clone()).into(),
+        6 => SetupEdit::Clients((0..dice.below(4) * 12).map(|_| odd_client(dice)).collect()).into(),
+        7 => SetupEdit::Seed(odd(dice)).into(),
+        8 => SetupEdit::Duration(Span(odd(dice))).into(),
         9 | 10 => match other.faults.first() {
-            Some(fault) if taken => Edit::AddFault(fault.clone()),
-            _ => Edit::AddFault(odd_fault(dice)),
+            Some(fault) if taken => FaultEdit::Add(fault.clone()).into(),
+            _ => FaultEdit::Add(odd_fault(dice)).into(),
         },
-        11 => Edit::EnableFault(place, taken),
-        12 => Edit::Pause(node),
-        13 => Edit::Recover(node),
-        14 if taken => Edit::Read(node, Key(place as u8)),
-        14 => Edit::Write(node, Key(place as u8), None),
-        15 => Edit::Timeout(node, place as u8),
+        11 => FaultEdit::Enable(place, taken).into(),
+        12 => FaultEdit::pause(node).into(),
+        13 => FaultEdit::Recover(node).into(),
+        14 if taken => ManualEdit::Read(node, Key(place as u8)).into(),
+        14 => ManualEdit::Write(node, Key(place as u8), None).into(),
+        15 => ManualEdit::Timeout(node, place as u8).into(),
         16 => match other.manual_actions.first() {
-            Some(hand) if taken => Edit::Intervene(*hand),
-            _ => Edit::Intervene(odd_hand(dice)),
+            Some(hand) if taken => ManualEdit::Add(*hand).into(),
+            _ => ManualEdit::Add(odd_hand(dice)).into(),
         },
-        17 => Edit::SetFault(place, odd_fault(dice)),
-        18 => Edit::RemoveFault(place),
-        19 => Edit::RemoveIntervention(place),
-        20 => Edit::Storm,
-        21 if taken => Edit::CrashUnsent(node),
-        21 => Edit::Crash(node),
-        22 => Edit::Majorities,
+        17 => FaultEdit::Set(place, odd_fault(dice)).into(),
+        18 => FaultEdit::Remove(place).into(),
+        19 => ManualEdit::Remove(place).into(),
+        20 => FaultEdit::AddRandom.into(),
+        21 if taken => FaultEdit::CrashUnsent(node).into(),
+        21 => FaultEdit::crash(node).into(),
+        22 => VotesEdit::ResetThresholds.into(),
         23 if !spec.flaws.is_empty() => {
-            Edit::Flaw(spec.flaws[dice.below(spec.flaws.len() as u64) as usize].id, taken)
+            SetupEdit::Flaw(spec.flaws[dice.below(spec.flaws.len() as u64) as usize].id, taken).into()
         }
-        23 => Edit::Flaw("no such flaw", taken),
+        23 => SetupEdit::Flaw("no such flaw", taken).into(),
         25 => match other.changes.first() {
-            Some(change) if taken => Edit::AddChange(change.clone()),
-            _ => Edit::AddChange(odd_change(dice)),
+            Some(change) if taken => SetupEdit::AddChange(change.clone()).into(),
+            _ => SetupEdit::AddChange(odd_change(dice)).into(),
         },
-        26 => Edit::SetChange(place, odd_change(dice)),
-        27 => Edit::RemoveChange(place),
-        24 => Edit::Setting("no such setting", SettingValue::Switch(taken)),
+        26 => SetupEdit::SetChange(place, odd_change(dice)).into(),
+        27 => SetupEdit::RemoveChange(place).into(),
+        24 => SetupEdit::Setting("no such setting", SettingValue::Switch(taken)).into(),
         _ => {
             let setting = spec.settings[dice.below(spec.settings.len() as u64) as usize];
-            Edit::Setting(
+            SetupEdit::Setting(
                 setting.id,
                 match setting.kind {
                     SettingKind::Span { .. } => SettingValue::Span(Span(odd(dice))),
@@ -177,32 +182,33 @@ fn edit(dice: &mut Dice, now: &Scenario, other: &Scenario) -> Edit {
                     SettingKind::Choice { .. } => SettingValue::Choice(odd(dice) as u8),
                 },
             )
+            .into()
         }
     }
 }
 
 /// A random action.
-fn action(dice: &mut Dice, now: &Scenario, other: &Scenario) -> Action {
+fn action(dice: &mut Dice, now: &Scenario, other: &Scenario) -> Command {
     let by = [0, 1, -1, 7, i32::MIN, i32::MAX][dice.below(6) as usize];
     let place = odd(dice) as usize;
     match dice.below(30) {
-        0 => Action::Toggle,
-        1 => Action::Play,
-        2 => Action::Pause,
-        3 => Action::Step(by),
-        4 => Action::Jump(by),
-        5 => Action::Seek(Time(odd(dice))),
-        6 => Action::SeekRecord(place),
-        7 => Action::SetSpeed(Speed::Ratio(odd_float(dice))),
-        8 => Action::SetSpeed(Speed::Auto),
-        9 => Action::Undo,
-        10 => Action::Redo,
+        0 => Playback::Toggle.into(),
+        1 => Playback::Play.into(),
+        2 => Playback::Pause.into(),
+        3 => Playback::Step(by).into(),
+        4 => Playback::Jump(by).into(),
+        5 => Playback::Seek(Time(odd(dice))).into(),
+        6 => Playback::SeekRecord(place).into(),
+        7 => Playback::SetSpeed(Speed::Ratio(odd_float(dice))).into(),
+        8 => Playback::SetSpeed(Speed::Auto).into(),
+        9 => History::Undo.into(),
+        10 => History::Redo.into(),
         11 => {
             let at = (dice.below(2) == 0).then(|| Time(odd(dice)));
-            Action::Open(Box::new(other.clone()), at)
+            Open::Scenario(Box::new(other.clone()), at).into()
         }
-        12 => Action::Revert,
-        13 => Action::Select(match dice.below(5) {
+        12 => History::Revert.into(),
+        13 => Playback::Select(match dice.below(5) {
             0 => Selection::Nothing,
             1 => Selection::Node(NodeId(dice.below(121) as u8)),
             2 => Selection::Message(MessageName {
@@ -214,8 +220,9 @@ fn action(dice: &mut Dice, now: &Scenario, other: &Scenario) -> Action {
             }),
             3 => Selection::Fault(place),
             _ => Selection::Violation(place),
-        }),
-        _ => Action::Edit(edit(dice, now, other), (dice.below(3) == 0).then(|| dice.below(3) as u32)),
+        })
+        .into(),
+        _ => Command::edit(edit(dice, now, other), (dice.below(3) == 0).then(|| dice.below(3) as u32)),
     }
 }
 
@@ -270,7 +277,7 @@ fn what_a_session_makes_can_be_shared() {
         let mut dice = Dice::new(seed);
         for step in 0..15 {
             let edit = edit(&mut dice, session.scenario(), &brief(seed * 100 + step));
-            session.apply(Action::Edit(edit.clone(), None));
+            session.apply(edit.clone());
             let made = session.scenario();
             for text in [to_json(made), to_json_pretty(made)] {
                 let read = from_json(&text).unwrap_or_else(|refusal| panic!("{edit:?}: {refusal}"));
@@ -290,19 +297,19 @@ fn what_a_document_may_say_is_left_alone() {
         let mut session =
             Session::new(Scenario { timers_by_hand: true, ..Scenario::plain(entry, weights.len()) }, None);
         let edits = [
-            Edit::Network(network.clone()),
-            Edit::Disk(disk.clone()),
-            Edit::Clients(clients.clone()),
-            Edit::Duration(duration),
+            SetupEdit::Network(network.clone()),
+            SetupEdit::Disk(disk.clone()),
+            SetupEdit::Clients(clients.clone()),
+            SetupEdit::Duration(duration),
         ];
         for edit in edits {
-            session.apply(Action::Edit(edit, None));
+            session.apply(edit);
         }
         for fault in &faults {
-            session.apply(Action::Edit(Edit::AddFault(fault.clone()), None));
+            session.apply(FaultEdit::Add(fault.clone()));
         }
         for hand in &manual_actions {
-            session.apply(Action::Edit(Edit::Intervene(*hand), None));
+            session.apply(ManualEdit::Add(*hand));
         }
         let made = session.scenario();
         assert_eq!((&made.network, &made.disk, made.duration), (&network, &disk, duration));
@@ -321,7 +328,7 @@ fn what_would_be_too_large_for_a_document_is_not_added() {
         let (some, all) = (NodeSet::only(NodeId(0)), NodeSet::full(3));
         let kind = FaultKind::Slow { from: some, to: all, extra: extra.clone() };
         let fault = Fault::new(kind, Time(from), None);
-        session.apply(Action::Edit(Edit::AddFault(fault), None));
+        session.apply(FaultEdit::Add(fault));
     }
     let text = to_json_pretty(session.scenario());
     assert!(text.len() <= DOCUMENT_MAX && text.len() > DOCUMENT_MAX * 4 / 5, "{}", text.len());
@@ -331,12 +338,12 @@ fn what_would_be_too_large_for_a_document_is_not_added() {
 #[test]
 fn a_run_that_was_paused_at_an_explanation_plays_on_at_once() {
     let mut session = Session::new(quorate::scenario::find("raft/in-both").expect("a story").clone(), None);
-    session.apply(Action::Play);
+    session.apply(Playback::Play);
     while session.playback().playing {
         session.tick(16.0, || true);
     }
     let asked_at = session.frame().at;
-    let mut moves_after = |actions: &[Action]| {
+    let mut moves_after = |actions: &[Command]| {
         for action in actions {
             session.apply(action.clone());
         }
@@ -345,6 +352,6 @@ fn a_run_that_was_paused_at_an_explanation_plays_on_at_once() {
         }
         session.frame().at > asked_at
     };
-    assert!(!moves_after(&[Action::Answer(0)]));
-    assert!(moves_after(&[Action::Pause, Action::Play]));
+    assert!(!moves_after(&[Lesson::Answer(0).into()]));
+    assert!(moves_after(&[Playback::Pause.into(), Playback::Play.into()]));
 }

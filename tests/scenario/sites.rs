@@ -1,5 +1,6 @@
 //! Sites, latencies, duties and clean stops; clusters of one and two nodes.
 
+use crate::support::session::Apply;
 use crate::support::systems;
 use quorate::ask::Run;
 use quorate::catalogue::PROTOCOLS;
@@ -7,7 +8,7 @@ use quorate::draw::{ClusterDiagram, DiagramInput, TapTarget};
 use quorate::model::{Lang, NodeId, NodeSet, Span, Time};
 use quorate::scenario::{InputError, Scenario, from_json, replay, to_json, to_link};
 use quorate::search::Schedules;
-use quorate::session::{Action, Edit, Session, TopologyEdit};
+use quorate::session::{FaultEdit, Lesson, Session, SetupEdit, TopologyEdit};
 use quorate::sim::{FaultKind, Frame, RecordDetail, Shutdown, random_faults};
 use quorate::survive;
 use serde_json::{Value, json};
@@ -174,8 +175,8 @@ fn a_fork_has_its_own_clean_stops() {
 fn a_claim_stays_with_its_site_when_a_node_leaves_it() {
     let scenario = read(json!({"claims": [{"role": "leader", "node": "Frankfurt"}]})).expect("a scenario");
     let mut session = Session::new(scenario, None);
-    session.apply(Action::Write(true));
-    session.arrange(&TopologyEdit::Put(NodeSet::only(NodeId(0)), "Paris".into())).expect("a change");
+    session.apply(Lesson::Write(true));
+    session.perform(TopologyEdit::Put(NodeSet::only(NodeId(0)), "Paris".into()).into()).expect("a change");
     assert!(to_json(session.scenario()).contains(r#"{"role":"leader","node":"Frankfurt"}"#));
 }
 
@@ -214,7 +215,7 @@ fn a_fault_of_a_site_moves_as_one_and_a_clean_stop_stays_clean() {
     let scenario =
         read(json!({"faults": [{"crash": "Frankfurt", "from": 1000, "clean": true}]})).expect("a scenario");
     let mut session = Session::new(scenario.clone(), None);
-    session.apply(Action::Edit(Edit::SetFault(1, scenario.faults[1].moved_to(Time::ms(700))), None));
+    session.apply(FaultEdit::Set(1, scenario.faults[1].moved_to(Time::ms(700))));
     let written = to_json(session.scenario());
     assert!(written.contains(r#""faults":[{"crash":"Frankfurt","from":700,"clean":true}]"#), "{written}");
 }
@@ -263,7 +264,7 @@ fn the_answer_for_a_row_goes_when_its_run_is_changed() {
     assert_eq!(survive::import(&to_json(&run)).expect("a cluster").cluster.nodes.len(), 5);
     let mut session = Session::new(run, at);
     assert!(session.scenario().text.en.starts_with("Without Frankfurt: stops."));
-    session.apply(Action::Edit(Edit::RemoveFault(0), None));
+    session.apply(FaultEdit::Remove(0));
     assert_eq!((session.scenario().text.en.as_str(), session.scenario().cluster.is_some()), ("", true));
 }
 
@@ -278,11 +279,13 @@ fn sites_are_made_filled_and_named_in_a_session() {
         TopologyEdit::Leader(Some(NodeId(2))),
         TopologyEdit::Arbiter(NodeId(2), true),
     ];
-    changes.iter().for_each(|change| session.arrange(change).expect("a change"));
-    assert!(session.arrange(&TopologyEdit::Rename("east".into(), "West".into())).is_err());
+    for change in changes {
+        session.perform(change.into()).expect("a change");
+    }
+    assert!(session.perform(TopologyEdit::Rename("east".into(), "West".into()).into()).is_err());
     let written = r#""sites":{"east":["S1","S2"],"west":["S3"]},"latencies":[{"between":["west","east"],"delay":7}],"arbiters":["S3"]}"#;
     assert!(to_json(session.scenario()).ends_with(written), "{}", to_json(session.scenario()));
-    session.apply(Action::Edit(Edit::Nodes(1), None));
+    session.apply(SetupEdit::Nodes(1));
     assert_eq!(from_json(&to_json(session.scenario())).as_ref(), Ok(&**session.scenario()));
 }
 

@@ -2,6 +2,7 @@
 
 use super::answers::{more, row, story};
 use super::parameters::{S1, headline, reply, set, told};
+use crate::support::session::Apply;
 use quorate::catalogue::{self, PROTOCOLS};
 use quorate::explain::ChangeEffect;
 use quorate::model::{Lang, NodeId, Time};
@@ -9,7 +10,10 @@ use quorate::scenario::{
     Parameter, Scenario, ScenarioDifference, find, from_address, original_from_link, original_link_param,
     to_link,
 };
-use quorate::session::{Action, Edit, Intent, Session, Side, with_variant_title};
+use quorate::session::{
+    Command, FaultEdit, History, Lesson, ManualEdit, Open, Playback, Rejected, Session, SetupEdit, Side,
+    with_variant_title,
+};
 use quorate::sweep::RangeSearch;
 use quorate::verdict::RunOutcome;
 
@@ -23,8 +27,8 @@ fn setting(session: &Session, id: &str) -> Parameter {
     )
 }
 
-fn edit(session: &mut Session, edit: Edit) {
-    session.apply(Action::Edit(edit, None));
+fn edit(session: &mut Session, edit: impl Into<Command>) {
+    session.apply(edit);
     session.compute_to_completion();
 }
 
@@ -85,16 +89,16 @@ fn a_link_gives_the_same_answer_and_taking_back_all_edits_gives_the_original() {
         set(&mut session, Parameter::Weight(node), u64::from(original.weights[node.index()]) + 2);
         set(&mut session, Parameter::Threshold(None), 2);
         set(&mut session, Parameter::Fault(0), 77_000);
-        edit(&mut session, Edit::RemoveFault(1));
-        edit(&mut session, Edit::Crash(NodeId(1)));
-        edit(&mut session, Edit::RemoveIntervention(0));
-        edit(&mut session, Edit::Seed(99));
+        edit(&mut session, FaultEdit::Remove(1));
+        edit(&mut session, FaultEdit::crash(NodeId(1)));
+        edit(&mut session, ManualEdit::Remove(0));
+        edit(&mut session, SetupEdit::Seed(99));
 
         let link =
             to_link(&with_variant_title(session.scenario(), original), None) + &original_link_param(original);
         let mut received = told(&from_address(&link).expect("a valid link").expect("a scenario").0);
         assert_eq!(received.what_changed(), None);
-        received.apply(Action::MadeFrom(Box::new(
+        received.apply(Open::MadeFrom(Box::new(
             original_from_link(&link).expect("an original").expect("a valid one"),
         )));
         received.compute_to_completion();
@@ -105,7 +109,7 @@ fn a_link_gives_the_same_answer_and_taking_back_all_edits_gives_the_original() {
             let all = edits(&session);
             assert!(all.len() <= left, "{}: {all:?}", original.id);
             if let Some(edit) = all.get(turn % all.len().max(1)) {
-                session.perform(Intent::Revert(*edit)).expect("no refusal");
+                session.perform(History::RevertEdit(*edit).into()).expect("no refusal");
                 session.compute_to_completion();
             }
         }
@@ -125,8 +129,8 @@ fn the_original_in_a_link_has_no_solutions() {
 #[test]
 fn each_side_is_compared_with_its_own_original_and_another_protocol_has_none() {
     let mut session = story("raft/in-both");
-    edit(&mut session, Edit::Fork);
-    session.apply(Action::Look(Side::Second));
+    edit(&mut session, SetupEdit::Fork);
+    session.apply(Playback::Look(Side::Second));
     set(&mut session, S1, 4);
     assert_eq!(
         (edits(&session), session.reply(Side::First, Lang::En)),
@@ -134,13 +138,13 @@ fn each_side_is_compared_with_its_own_original_and_another_protocol_has_none() {
     );
 
     let mut session = story("raft/in-both");
-    edit(&mut session, Edit::Beside(catalogue::find("multi-paxos")));
+    edit(&mut session, SetupEdit::Beside(catalogue::find("multi-paxos")));
     set(&mut session, S1, 4);
-    session.apply(Action::Look(Side::Second));
+    session.apply(Playback::Look(Side::Second));
     assert_eq!(edits(&session), [ScenarioDifference::Weight(NodeId(0))]);
 
     let mut session = story("raft/in-both");
-    edit(&mut session, Edit::Protocol(catalogue::find("multi-paxos").expect("a protocol")));
+    edit(&mut session, SetupEdit::Protocol(catalogue::find("multi-paxos").expect("a protocol")));
     assert_eq!(session.what_changed(), None);
 }
 
@@ -175,7 +179,7 @@ fn a_blocked_transaction_a_lost_write_and_a_shorter_run_are_no_gains() {
     );
 
     let mut session = story("kafka/last-replica");
-    edit(&mut session, Edit::Duration(quorate::model::Span::ms(2_000)));
+    edit(&mut session, SetupEdit::Duration(quorate::model::Span::ms(2_000)));
     let rows = session.what_changed().expect("a comparison").comparison.rows(Lang::En);
     assert!(rows.iter().all(|row| row.effect != ChangeEffect::Better), "{rows:?}");
 }
@@ -183,20 +187,20 @@ fn a_blocked_transaction_a_lost_write_and_a_shorter_run_are_no_gains() {
 #[test]
 fn fewer_nodes_are_one_edit_and_so_is_a_weight_in_a_goal_that_is_reloaded() {
     let mut session = story("raft/in-both");
-    edit(&mut session, Edit::Nodes(3));
+    edit(&mut session, SetupEdit::Nodes(3));
     assert_eq!(edits(&session), [ScenarioDifference::Nodes]);
-    session.perform(Intent::Revert(ScenarioDifference::Nodes)).expect("no refusal");
+    session.perform(History::RevertEdit(ScenarioDifference::Nodes).into()).expect("no refusal");
     assert!(!session.is_edited());
 
-    session.apply(Action::Try(9));
+    session.apply(Lesson::Try(9));
     set(&mut session, S1, 4);
     let mut reloaded = told(session.scenario());
-    reloaded.apply(Action::MadeFrom(Box::new((**session.opened()).clone())));
-    reloaded.apply(Action::Try(9));
+    reloaded.apply(Open::MadeFrom(Box::new((**session.opened()).clone())));
+    reloaded.apply(Lesson::Try(9));
     assert_eq!(edits(&reloaded), [ScenarioDifference::Weight(NodeId(0))]);
     reloaded.allow(vec!["faults"]);
-    reloaded.perform(Intent::Revert(ScenarioDifference::Weight(NodeId(0)))).expect("no refusal");
-    assert_eq!(reloaded.take_rejected_field(), Some("weights"));
+    let result = reloaded.perform(History::RevertEdit(ScenarioDifference::Weight(NodeId(0))).into());
+    assert_eq!(result, Err(Rejected::Locked("weights")));
 }
 
 #[test]
@@ -210,7 +214,7 @@ fn a_read_that_returns_another_value_is_not_the_same_outcome() {
 #[test]
 fn the_reason_names_the_fault_that_was_edited() {
     let mut session = story("three-phase-commit/nobody-waits");
-    edit(&mut session, Edit::Crash(NodeId(1)));
+    edit(&mut session, FaultEdit::crash(NodeId(1)));
     assert!(more(&session).contains("S2 is down"), "{} {}", headline(&session), more(&session));
 
     let mut session = story("version-store/siblings");

@@ -2,10 +2,11 @@
 
 use super::node::{lines, scenario};
 use crate::support::runs::finished;
+use crate::support::session::Apply;
 use quorate::ask;
 use quorate::model::Time;
 use quorate::scenario::{Scenario, from_json, grade_goals, to_json};
-use quorate::session::{Action, Session};
+use quorate::session::{Applied, Edit, History, Rejected, Session};
 use serde_json::json;
 
 const GREETS: &str = "export function start(node) { node.broadcast({type: 'hello', term: 1, value: 'a'}); }
@@ -37,15 +38,17 @@ fn a_twin_runs_the_script_and_a_lie_changes_its_body() {
 fn an_edit_keeps_the_moment_and_the_interventions_that_still_have_a_message() {
     let original = with_a_drop(json!([]));
     let mut session = Session::new(original.clone(), Some(Time::ms(7)));
-    session.set_script(&format!("const other = {{type: 'first'}};\n{GREETS}")).expect("a short source");
+    let set_script = |session: &mut Session, source: String| session.perform(Edit::Script(source).into());
+    set_script(&mut session, format!("const other = {{type: 'first'}};\n{GREETS}")).expect("a short source");
     assert!(lines(&*finished(session.scenario())).iter().any(|line| line.ends_with("hello #1 dropped")));
-    session.set_script(&GREETS.replace("hello", "hi")).expect("a short source");
-    assert_eq!((session.scenario().manual_actions.len(), session.take_removed_action_count()), (0, 1));
-    session.set_script(&format!("{GREETS};")).expect("a short source");
+    let result = set_script(&mut session, GREETS.replace("hello", "hi"));
+    assert_eq!((session.scenario().manual_actions.len(), result), (0, Ok(Applied::RemovedActions(1))));
+    set_script(&mut session, format!("{GREETS};")).expect("a short source");
     assert_eq!(session.scenario().manual_actions, original.manual_actions, "they come back with the name");
-    assert_eq!(session.set_script(&" ".repeat(70_000)).map_err(|refusal| refusal.path), Err("script".into()));
+    let result = set_script(&mut session, " ".repeat(70_000));
+    assert!(matches!(&result, Err(Rejected::Invalid(error)) if error.path == "script"), "{result:?}");
     assert_eq!(session.playhead_target(), Time::ms(7));
-    session.apply(Action::Undo);
+    session.apply(History::Undo);
     assert_eq!(**session.scenario(), original);
 }
 

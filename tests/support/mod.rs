@@ -6,4 +6,5 @@ pub mod fuzz;
 pub mod golden;
 pub mod oracles;
 pub mod runs;
+pub mod session;
 pub mod systems;

@@ -6,7 +6,7 @@ use crate::timeline::manual_actions::describe_manual_action;
 use crate::words::field_label;
 use quorate::model::{Lang, SettingValue, said};
 use quorate::scenario::{EDITABLE_FIELDS, Scenario, ScenarioDifference};
-use quorate::session::{Intent, Session, WhatChanged};
+use quorate::session::{History, Session, WhatChanged};
 
 use quorate::wording;
 use yew::prelude::*;
@@ -22,7 +22,7 @@ pub(super) fn render_edit_list(host: &Host, changed: &WhatChanged, lang: Lang) -
         let onclick = move |_| {
             // Move the focus, because this button is about to be removed.
             dom::focus("#go-on, #inspector-panel");
-            host.perform(Intent::Revert(edit));
+            host.perform(History::RevertEdit(edit));
         };
         html! { <li><button class="pill" type="button" disabled={!may_change} aria-label={name.clone()} title={name} {onclick}><span>{ text }</span>{ "×" }</button></li> }
     };

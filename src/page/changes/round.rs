@@ -7,7 +7,7 @@ use quorate::cause::{VoterSegment, VotesBar};
 use quorate::model::{Lang, Text, said};
 use quorate::rounds::VoterResponse;
 use quorate::scenario::View;
-use quorate::session::{Action, WhatChanged};
+use quorate::session::{Playback, WhatChanged};
 use yew::prelude::*;
 
 /// The maximum number of voters whose names fit in a bar.
@@ -23,8 +23,8 @@ pub(super) fn render_deciding_round(host: &Host, changed: &WhatChanged, lang: La
             Some(edited.start_record).filter(|_| changed.cause.scope.is_none()),
         );
         move |_| {
-            host.dispatch(Action::Pause);
-            host.dispatch(Action::Seek(until));
+            host.perform(Playback::Pause);
+            host.perform(Playback::Seek(until));
             host.shared_state::<RoundToSelect>().0.set(start);
             host.set_view(Some(View::Sequence));
         }

@@ -10,7 +10,7 @@ use crate::script::homework;
 use crate::words::{format_number, localize};
 use quorate::model::Lang;
 use quorate::scenario::{STUDENT_NAME_MAX, Scenario, to_link};
-use quorate::session::Action;
+use quorate::session::{Lesson, Open};
 use std::rc::Rc;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
@@ -103,9 +103,9 @@ fn render_reopen_button(props: &ClassDialogProps, story_step: usize, attempt: Sc
     let (host, on_close) = (props.panel.host.clone(), props.on_close.clone());
     let onclick = move |_| {
         let handout = host.read(|session| (**session.opened()).clone());
-        host.dispatch(Action::Open(Box::new(attempt.clone()), None));
-        host.dispatch(Action::MadeFrom(Box::new(handout)));
-        host.dispatch(Action::Try(story_step));
+        host.perform(Open::Scenario(Box::new(attempt.clone()), None));
+        host.perform(Open::MadeFrom(Box::new(handout)));
+        host.perform(Lesson::Try(story_step));
         on_close.emit(());
     };
     html! { <button class="text-button" type="button" {onclick}>{ words::OPEN_ATTEMPT.get(props.panel.lang) }</button> }

@@ -6,7 +6,7 @@ use crate::host::{Host, storage};
 use crate::platform::dom::{self, Listener};
 use crate::script::homework;
 use quorate::scenario::Handout;
-use quorate::session::Action;
+use quorate::session::Open;
 use std::cell::RefCell;
 use std::rc::Rc;
 
@@ -36,13 +36,13 @@ pub(super) fn sign_in_as(host: &Host, name: &str) {
     students.sign_in(&name);
     let copy = handout.signed(&name);
     homework::save_starter_code(&copy);
-    host.dispatch(Action::Open(Box::new(homework::with_saved_draft(copy, lang)), None));
+    host.perform(Open::Scenario(Box::new(homework::with_saved_draft(copy, lang)), None));
 }
 
 /// Replaces the open work with a blank handout that has no student name.
 pub(super) fn sign_out(host: &Host) {
     let blank = host.read(|session| homework::blank_handout(session.opened(), host.lang()));
-    host.dispatch(Action::Open(Box::new(blank), None));
+    host.perform(Open::Scenario(Box::new(blank), None));
 }
 
 /// Returns whether the owner of the open scenario has changed since the last call. If so, discards the previous

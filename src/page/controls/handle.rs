@@ -5,7 +5,7 @@ use super::{GestureIdTracker, arrow_key_increases};
 use crate::host::Host;
 use crate::words;
 use quorate::scenario::Parameter;
-use quorate::session::{Action, Selection};
+use quorate::session::{Playback, Selection};
 use std::ops::RangeInclusive;
 use wasm_bindgen::JsCast as _;
 use yew::prelude::*;
@@ -130,7 +130,7 @@ pub(crate) fn DragHandle(props: &DragHandleProps) -> Html {
             let selection = parameter.fault().map(Selection::Fault);
             if let Some(selection) = selection.filter(|own| host.read(|session| session.selection() != *own))
             {
-                host.dispatch(Action::Select(selection));
+                host.perform(Playback::Select(selection));
             }
             host.set_active_parameter(parameter, is_dragged);
         }

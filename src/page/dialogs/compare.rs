@@ -13,7 +13,7 @@ use quorate::catalogue::{self, Entry, PROTOCOLS, Problem};
 use quorate::compare::{Downtime, RunMetrics};
 use quorate::model::{Lang, PropertySpec, Text};
 use quorate::scenario::{LocalizedText, Scenario, to_json};
-use quorate::session::{Action, Edit};
+use quorate::session::SetupEdit;
 use quorate::task::{CompareReport, CompareRequest, TaskReport, TaskRequest};
 use yew::prelude::*;
 
@@ -185,7 +185,7 @@ fn render_protocol_row(
         Callback::from(move |_: MouseEvent| {
             // The open protocol cannot be shown side by side with itself.
             let own = host.read(|session| session.scenario().entry == entry);
-            host.dispatch(Action::Edit(Edit::Beside((!own).then_some(entry)), None));
+            host.perform(SetupEdit::Beside((!own).then_some(entry)));
             on_close.emit(());
             // The Watch view shows only one of the two runs.
             if !own && host.is_narrated() {

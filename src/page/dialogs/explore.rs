@@ -14,7 +14,7 @@ use crate::words::{self, localize, search as texts};
 use quorate::explore::{ACCEPTORS, MODELS, Specification};
 use quorate::model::{Lang, Text};
 use quorate::scenario::{LocalizedText, from_json, to_json};
-use quorate::session::Action;
+use quorate::session::Open;
 use quorate::task::{
     BOUNDS, ExploreReport, ExploreRequest, ExploreStatus, ExploreTarget, ExploredProperty, TaskReport,
     TaskRequest, default_bounds,
@@ -355,7 +355,7 @@ fn render_counterexample(props: &SearchProps, search: &BackgroundSearch, report:
         let (host, on_close, document) = (props.panel.host.clone(), props.on_close.clone(), document.clone());
         let open = Callback::from(move |_: MouseEvent| {
             match from_json(&document) {
-                Ok(scenario) => host.dispatch(Action::Open(Box::new(scenario), None)),
+                Ok(scenario) => host.perform(Open::Scenario(Box::new(scenario), None)),
                 Err(why) => host.show_error(why.sentence(host.lang())),
             }
             on_close.emit(());

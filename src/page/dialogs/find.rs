@@ -17,7 +17,7 @@ use quorate::model::{Lang, Text, Time};
 use quorate::scenario::{LocalizedText, Scenario, from_json, to_json, to_json_pretty, to_link};
 
 use quorate::search::as_test;
-use quorate::session::Action;
+use quorate::session::{Open, Playback};
 use quorate::task::{
     CounterexampleSize, FindPhase, FindReport, FindRequest, FoundCounterexample, TaskReport, TaskRequest,
 };
@@ -117,11 +117,11 @@ fn use_auto_open_counterexample(props: &SearchProps, search: Option<&BackgroundS
             && let Ok(scenario) = from_json(document)
         {
             let (at, action, text) = match host.is_narrated() || scenario.spec().byzantine.is_some() {
-                true => (Time(0), Action::Play, texts::FIND_PLAYS),
-                false => (*at, Action::Pause, texts::FIND_OPENED),
+                true => (Time(0), Playback::Play, texts::FIND_PLAYS),
+                false => (*at, Playback::Pause, texts::FIND_OPENED),
             };
-            host.dispatch(Action::Open(Box::new(scenario), Some(at)));
-            host.dispatch(action);
+            host.perform(Open::Scenario(Box::new(scenario), Some(at)));
+            host.perform(action);
             if host.is_narrated() {
                 host.show_watch_view()
             } else {
@@ -305,7 +305,7 @@ fn render_export_buttons(props: &SearchProps, found: &FoundCounterexample) -> Ht
         let (host, on_close, scenario) = (props.panel.host.clone(), props.on_close.clone(), scenario.clone());
         Callback::from(move |_: MouseEvent| {
             let Some(scenario) = scenario.emit(()) else { return };
-            host.dispatch(Action::Open(Box::new(scenario), Some(at)));
+            host.perform(Open::Scenario(Box::new(scenario), Some(at)));
             on_close.emit(());
         })
     };

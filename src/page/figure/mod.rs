@@ -19,7 +19,7 @@ use crate::words;
 use control::{ValuePicker, use_outcome_ranges};
 use quorate::draw::figure::{TappedNodes, sentence};
 use quorate::model::said;
-use quorate::session::{Action, Session};
+use quorate::session::{Playback, Session};
 use state::FigureState;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -88,7 +88,7 @@ pub(crate) fn EmbeddedFigure(EmbeddedFigureProps { panel, trace, children }: &Em
     };
     let toggle = {
         let host = host.clone();
-        move |_| if is_playing { host.dispatch(Action::Pause) } else { play(&host) }
+        move |_| if is_playing { host.perform(Playback::Pause) } else { play(&host) }
     };
     let play = if is_playing { said!(lang, "Pause") } else { said!(lang, "Play") };
     let option = |name| query_params()?.get(name);

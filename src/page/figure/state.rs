@@ -10,7 +10,7 @@ use quorate::draw::{FigureSamples, StillSequence};
 use quorate::figure::{Figure, OutcomeStatement, QuorumPicture};
 use quorate::model::{Lang, Time};
 use quorate::scenario::{LocalizedText, Scenario};
-use quorate::session::{Action, Session, Speed};
+use quorate::session::{Open, Playback, Session, Speed};
 use std::cell::{Cell, OnceCell, RefCell};
 use std::rc::Rc;
 use yew::Callback;
@@ -114,7 +114,7 @@ pub(crate) fn play(host: &Host) {
         let start = host
             .read(|session| CurrentStill::get(host, session))
             .map_or(Time(0), |still| still.sequence.start_time());
-        host.dispatch(Action::Seek(start));
+        host.perform(Playback::Seek(start));
         let has_caption = host.read(|session| {
             session.playback().speed == Speed::Auto
                 && session
@@ -123,10 +123,10 @@ pub(crate) fn play(host: &Host) {
         });
         // Restart the narration, because seeking alone would not pause for the caption to be read.
         if has_caption {
-            host.dispatch(Action::Tell(0));
+            host.perform(Playback::Tell(0));
         }
     }
-    host.dispatch(Action::Play);
+    host.perform(Playback::Play);
 }
 
 fn quorum_picture(session: &Session) -> QuorumPicture<'_> {
@@ -166,12 +166,12 @@ impl FigureState {
         self.selected_value_index.set(index);
 
         let at = self.outcome_statement.take().map(|before| before.at);
-        host.dispatch(Action::Pause);
+        host.perform(Playback::Pause);
         let scenario = self.figure.scenario(index);
         self.tapped_nodes.set(
             host.read(|session| self.tapped_nodes.get().after_scenario_change(session.scenario(), &scenario)),
         );
-        host.dispatch(Action::Open(Box::new(scenario), at));
+        host.perform(Open::Scenario(Box::new(scenario), at));
         self.ensure_outcome_statement(host);
         self.schedule_url_update();
     }
@@ -217,12 +217,12 @@ impl FigureState {
             self.ends_before_outcome.set(ends_before);
             host.refresh();
             let has_story = host.read(|session| !session.first().scenario().story.is_empty());
-            host.dispatch(Action::SetSpeed(if has_story || self.is_autoplay {
+            host.perform(Playback::SetSpeed(if has_story || self.is_autoplay {
                 Speed::Auto
             } else {
                 Speed::Ratio(statement.at.as_ms() / PLAYBACK_DURATION_MS)
             }));
-            host.dispatch(Action::SeekPast(statement.at));
+            host.perform(Playback::SeekPast(statement.at));
             self.outcome_statement.replace(Some(statement));
         }
         self.outcome_statement.borrow().clone()
@@ -271,8 +271,8 @@ impl FigureState {
                 && (session.playback().playing
                     || self.was_playing.get() && session.frame().at >= session.run().end())
         }) {
-            host.dispatch(Action::Pause);
-            host.dispatch(Action::SeekPast(at));
+            host.perform(Playback::Pause);
+            host.perform(Playback::SeekPast(at));
         }
         self.was_playing.set(session.playback().playing);
         // If there are no captions to wait for, the sequence diagram chooses the playback speed.
@@ -281,7 +281,7 @@ impl FigureState {
         {
             let wanted = still.sequence.playback_speed(session.frame().at);
             if wanted != ratio {
-                host.dispatch(Action::SetSpeed(Speed::Ratio(wanted)));
+                host.perform(Playback::SetSpeed(Speed::Ratio(wanted)));
             }
         }
     }

@@ -3,7 +3,7 @@
 use super::Host;
 use quorate::scenario::Parameter;
 use quorate::scenario::Scenario;
-use quorate::session::{Intent, LiveIntent, Session};
+use quorate::session::{Command, Edit, GestureId};
 use quorate::sweep::OutcomeRange;
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
@@ -43,42 +43,39 @@ impl Host {
 
     /// Returns whether weights and thresholds change from the playhead on. In the Details view, they never do.
     pub(crate) fn are_votes_live(&self) -> bool {
-        self.is_narrated() && self.read(Session::are_votes_live)
+        self.is_live_parameter(Parameter::Threshold(None))
     }
 
     /// Returns whether setting a parameter is a live action rather than a what-if.
     pub(crate) fn is_live_parameter(&self, parameter: Parameter) -> bool {
-        matches!(parameter, Parameter::Weight(_) | Parameter::Threshold(_)) && self.are_votes_live()
+        self.read(|session| session.is_live_parameter(parameter))
     }
 
     /// Returns the scenario in which a control finds its parameter.
     pub(crate) fn scenario_for(&self, parameter: Parameter) -> Rc<Scenario> {
-        match self.is_live_parameter(parameter) {
-            true => self.read(Session::scenario_for_votes),
-            false => self.read(|session| Rc::clone(session.focused().scenario())),
-        }
+        self.read(|session| session.scenario_for(parameter))
     }
 
     /// Returns a parameter's value in the focused run, including edits that are waiting for the editing code to load.
     pub(crate) fn parameter_value(&self, parameter: Parameter) -> Option<u64> {
-        let waiting = self.inner.deferred_edits.borrow().iter().rev().find_map(|intent| {
-            let (own, value) = if let Intent::Set { parameter, value, .. } = intent {
-                (*parameter, *value)
-            } else if let Intent::Live(LiveIntent::ChangeVotes(values, _)) = intent {
-                *values.first()?
-            } else {
-                return None;
-            };
-            (own == parameter).then_some(value)
-        });
-        waiting.or_else(|| parameter.value(&self.scenario_for(parameter)))
+        let shown = parameter.value(&self.scenario_for(parameter));
+        self.inner.deferred_edits.borrow().iter().fold(shown, |value, command| match *command {
+            Command::Edit { edit: Edit::Set(own, value), .. } if own == parameter => Some(value),
+            Command::Edit { edit: Edit::Adjust(own, by), .. } if own == parameter => {
+                value.map(|value| value.saturating_add_signed(by))
+            }
+            Command::Playback(_)
+            | Command::Explain(_)
+            | Command::Lesson(_)
+            | Command::History(_)
+            | Command::Open(_)
+            | Command::Sandbox(_)
+            | Command::Edit { .. } => value,
+        })
     }
 
     /// Sets a parameter. Changes with the same gesture ID are undone together.
-    pub(crate) fn set_parameter(&self, parameter: Parameter, value: u64, gesture: Option<u32>) {
-        self.perform(match self.is_live_parameter(parameter) {
-            true => Intent::Live(LiveIntent::ChangeVotes(vec![(parameter, value)], gesture)),
-            false => Intent::Set { parameter, value, gesture },
-        });
+    pub(crate) fn set_parameter(&self, parameter: Parameter, value: u64, gesture: Option<GestureId>) {
+        self.perform(Command::edit(Edit::Set(parameter, value), gesture));
     }
 }

@@ -5,7 +5,7 @@ use super::{Host, PanelProps};
 use quorate::draw::{DiagramInput, TapTarget};
 use quorate::model::{Lang, NodeId, NodeSet, Time};
 use quorate::scenario::Scenario;
-use quorate::session::{Intent, Session, Side};
+use quorate::session::{Command, Session, Side};
 use quorate::sim::{Frame, SimulatedRun};
 use quorate::view::Lanes;
 use quorate::view::{Caption, CaptionMode};
@@ -14,8 +14,8 @@ use yew::{Callback, Html, Properties};
 
 /// The entry points of the lazily loaded editing code.
 pub(crate) struct LazyFunctions {
-    /// Performs an intent that changes the scenario, or shows why it was rejected.
-    pub(crate) apply_edit: fn(&Host, &mut Session, Intent),
+    /// Performs a command that is not about playback, and tells the user its result.
+    pub(crate) perform: fn(&Host, &mut Session, Command),
     /// Partitions or heals the network, or moves a node to another site.
     pub(crate) apply_topology_gesture: fn(&Host, TopologyGesture),
     /// Renders the context menu for an element of the diagram.
@@ -48,8 +48,6 @@ pub(crate) struct LazyFunctions {
     pub(crate) render_earlier_answer: fn(&PanelProps) -> Html,
     /// Renders the controls for the scenario fields that the current lesson goal lets the user change.
     pub(crate) render_goal_controls: fn(&PanelProps, &Callback<PageMode>) -> Html,
-    /// Lists, as text, the scenario fields that the current lesson goal lets the user change.
-    pub(crate) describe_editable_fields: fn(&Host, Lang) -> String,
     /// Prepares a figure's Sequence view to illustrate a time, and returns the time at which it is complete.
     pub(crate) prepare_sequence_figure: fn(&Host, &Session, Time) -> Time,
 }

@@ -1,6 +1,6 @@
 //! The state shared by all panels: the open session, the language and the colour theme.
 //!
-//! Panels use `Host` to read the session, queue user actions (`Intent`) and open components from higher layers, such as
+//! Panels use `Host` to read the session, perform the user's commands and open components from higher layers, such as
 //! dialogs, which they cannot import directly. `Host` also stores state that must outlive a component.
 
 mod active_parameter;
@@ -32,7 +32,7 @@ use crate::host::mode::PageMode;
 use crate::words::{self, format_number, localize};
 use quorate::model::{Lang, NodeId, Time};
 use quorate::scenario::{LocalizedText, Scenario, View};
-use quorate::session::{Action, DirtyFlags, Intent, LiveIntent, Session};
+use quorate::session::{Command, DirtyFlags, GestureId, Playback, Session};
 use quorate::sim::{Frame, SimulatedRun};
 use quorate::tell::Reader;
 use quorate::view::{Caption, CaptionMode};
@@ -102,9 +102,9 @@ struct HostInner {
     page: Page,
     session: RefCell<Session>,
     /// User commands that arrived while the session was borrowed, and are performed when the borrow ends.
-    queued_intents: RefCell<Vec<Intent>>,
-    /// Scenario edits that are waiting for the lazily loaded editing code to arrive.
-    deferred_edits: RefCell<Vec<Intent>>,
+    queued_commands: RefCell<Vec<Command>>,
+    /// Commands that are waiting for the lazily loaded editing code to arrive.
+    deferred_edits: RefCell<Vec<Command>>,
     /// A swipe or a node drag that arrived before the editing code was loaded.
     deferred_topology_gesture: Cell<Option<TopologyGesture>>,
     /// The selected diagram view, or `None` to let the story choose.
@@ -160,7 +160,7 @@ impl Host {
         let inner = HostInner {
             page,
             session: RefCell::new(session),
-            queued_intents: RefCell::default(),
+            queued_commands: RefCell::default(),
             deferred_edits: RefCell::default(),
             deferred_topology_gesture: Cell::new(None),
             selected_view: Cell::new(None),
@@ -201,102 +201,66 @@ impl Host {
         self.inner.page.state()
     }
 
-    /// Calls a function with the session borrowed, and then performs any intents that were queued meanwhile.
+    /// Calls a function with the session borrowed, and then performs any commands that were queued meanwhile.
     pub(crate) fn read<T>(&self, read: impl FnOnce(&Session) -> T) -> T {
         let out = read(&self.inner.session.borrow());
-        self.flush_intents();
+        self.flush_commands();
         out
     }
 
     /// Performs a user command on the session, or shows why it was rejected. Panels and canvases are updated in the
     /// next frame.
-    pub(crate) fn perform(&self, intent: Intent) {
-        self.inner.queued_intents.borrow_mut().push(intent);
-        self.flush_intents();
+    pub(crate) fn perform(&self, command: impl Into<Command>) {
+        self.enqueue(command.into());
     }
 
-    /// Performs an `Action` by wrapping it in an intent.
-    pub(crate) fn dispatch(&self, action: Action) {
-        self.perform(Intent::Act(action));
+    /// The body of [`Self::perform`], which is compiled only once.
+    fn enqueue(&self, command: Command) {
+        self.inner.queued_commands.borrow_mut().push(command);
+        self.flush_commands();
+    }
+
+    /// Returns a click handler that performs a command.
+    pub(crate) fn perform_on_click(&self, command: Command) -> Callback<MouseEvent> {
+        let host = self.clone();
+        Callback::from(move |_| host.perform(command.clone()))
     }
 
     /// Suspends a live run if `begins` is true, or resumes it otherwise. Other runs are unaffected. See
-    /// [`Session::suspend`].
+    /// [`Playback::Suspend`].
     pub(crate) fn set_live_suspended(&self, begins: bool) {
         if self.read(Session::is_live) {
-            self.perform(Intent::Live(LiveIntent::Suspend(begins)));
+            self.perform(Playback::Suspend(begins));
         }
     }
 
     /// Performs the queued user commands. If the session is borrowed, they stay queued until the borrow ends.
-    fn flush_intents(&self) {
-        if self.inner.queued_intents.borrow().is_empty() {
+    fn flush_commands(&self) {
+        if self.inner.queued_commands.borrow().is_empty() {
             return;
         }
         let Ok(mut session) = self.inner.session.try_borrow_mut() else { return };
-        // The open lesson, if its author is recording the solution to a goal.
-        let recorded = session.recording_goal_index().map(|_| Rc::clone(session.opened()));
-        for intent in self.inner.queued_intents.take() {
-            if let Intent::Act(Action::SeekRecord(record)) = intent {
-                self.inner.last_seek_record.set(Some(record));
-            } else if let Intent::Act(Action::Select(_)) = intent {
-                self.inner.last_seek_record.set(None);
-                self.inner.active_parameter.parameter.take();
-            }
-            let change = if let Intent::Act(action) = intent {
-                session.try_playback_action(action).map(Intent::Act)
-            } else if let Intent::Live(LiveIntent::Suspend(begins)) = intent {
-                session.suspend(begins);
-                None
-            } else {
-                Some(intent)
-            };
-            match (change, self.inner.lazy_functions.get()) {
-                (None, _) => {}
-                (Some(intent), Some(rest)) => (rest.apply_edit)(self, &mut session, intent),
-                (Some(intent), None) => {
-                    self.inner.deferred_edits.borrow_mut().push(intent);
+        for command in self.inner.queued_commands.take() {
+            match (command, self.inner.lazy_functions.get()) {
+                (Command::Playback(command), _) => {
+                    if let Playback::SeekRecord(record) = command {
+                        self.inner.last_seek_record.set(Some(record));
+                    } else if let Playback::Select(_) = command {
+                        self.inner.last_seek_record.set(None);
+                        self.inner.active_parameter.parameter.take();
+                    }
+                    session.perform_playback(command);
+                }
+                (command, Some(player)) => (player.perform)(self, &mut session, command),
+                (command, None) => {
+                    self.inner.deferred_edits.borrow_mut().push(command);
                     self.inner.on_request.emit(ShellRequest::LoadEditingCode);
                 }
             }
         }
-        let is_left = recorded.is_some_and(|opened| !Rc::ptr_eq(&opened, session.opened()));
-        drop(session);
-        if is_left {
-            self.notify(words::lesson::RECORD_LEFT.get(self.lang()));
-        }
-        self.report_edit_result();
-    }
-
-    /// Refreshes the page after an edit, and notifies the user of anything that was rejected or omitted.
-    fn report_edit_result(&self) {
-        let mut session = self.inner.session.borrow_mut();
-        let (fixed, left_out) = (session.take_rejected_field(), session.take_removed_action_count());
         self.update_names(session.focused().layout());
         drop(session);
         self.refresh();
-        let lang = self.lang();
-        if left_out > 0 {
-            self.notify(localize(words::LEFT_OUT, lang, &[("n", &left_out.to_string())]));
-        }
-
-        if fixed.is_some() {
-            let is_author = self.read(|session| session.recording().is_some());
-            let what = self
-                .inner
-                .lazy_functions
-                .get()
-                .map(|rest| (rest.describe_editable_fields)(self, lang))
-                .unwrap_or_default();
-            self.show_error(match (is_author, what.as_str()) {
-                _ if self.read(Session::plays_recording) => {
-                    words::recording::RECORDING_FIXED.get(lang).to_owned()
-                }
-                (true, _) => words::lesson::RECORD_FIXED.get(lang).to_owned(),
-                (false, "") => words::EMBED_FIXED.get(lang).to_owned(),
-                (false, what) => localize(words::GOAL_FIXED, lang, &[("what", what)]),
-            });
-        }
     }
 
     /// Clears the undo and redo lists. The session must not be borrowed.
@@ -500,8 +464,8 @@ impl Host {
     pub(crate) fn register_lazy_functions(&self, rest: &'static LazyFunctions) {
         self.inner.lazy_functions.set(Some(rest));
         self.refresh();
-        self.inner.queued_intents.borrow_mut().extend(self.inner.deferred_edits.take());
-        self.flush_intents();
+        self.inner.queued_commands.borrow_mut().extend(self.inner.deferred_edits.take());
+        self.flush_commands();
         self.inner
             .deferred_topology_gesture
             .take()
@@ -536,7 +500,7 @@ impl Host {
     }
 
     /// Allocates a gesture ID. Edits with the same ID are undone together.
-    pub(crate) fn new_gesture_id(&self) -> u32 {
+    pub(crate) fn new_gesture_id(&self) -> GestureId {
         let next = self.inner.next_id.get();
         self.inner.next_id.set(next.wrapping_add(1));
         next
@@ -632,7 +596,7 @@ impl Host {
 
     fn sync_reader_settings(&self) {
         let (pace, answers) = (self.inner.reading_time_factor.get(), self.inner.is_narrated.get());
-        self.dispatch(Action::Read(Reader { lang: self.lang(), pace, answers }));
+        self.perform(Playback::Read(Reader { lang: self.lang(), pace, answers }));
     }
 
     /// Sets whether the run is narrated, which lets the user answer questions and attempt goals.

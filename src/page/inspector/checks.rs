@@ -11,7 +11,7 @@ use crate::words::{self, localize};
 use quorate::model::{
     Lang, NodeSet, PropertyKind, PropertyResult as Stands, PropertyStatus, Text, Time, Witness,
 };
-use quorate::session::{Action, Selection, Session, Side};
+use quorate::session::{Playback, Selection, Session, Side};
 use quorate::sim::SimulatedRun;
 use quorate::verdict::Finding;
 use quorate::view::{CheckStatus, StatusStyle, VerdictBadge, lagging_nodes, property_result_time};
@@ -80,8 +80,8 @@ fn seek_on_click(host: &Host, outcome: PropertyStatus, at: Time) -> Callback<Mou
 
 /// Moves the playhead to the event that decides a property, and selects it.
 fn seek_to_deciding_event(host: &Host, outcome: PropertyStatus, at: Time) {
-    host.dispatch(Action::Pause);
-    host.dispatch(Action::Seek(at));
+    host.perform(Playback::Pause);
+    host.perform(Playback::Seek(at));
     if let PropertyStatus::True { at: when, event, .. } = outcome
         && when == at
     {
@@ -91,11 +91,11 @@ fn seek_to_deciding_event(host: &Host, outcome: PropertyStatus, at: Time) {
             trace.event(event).first().map(|_| trace.records_until(event - 1))
         });
         if let Some(record) = record {
-            host.dispatch(Action::SeekRecord(record));
+            host.perform(Playback::SeekRecord(record));
         }
     }
     if selection_for(outcome) != Selection::Nothing {
-        host.dispatch(Action::Select(selection_for(outcome)));
+        host.perform(Playback::Select(selection_for(outcome)));
     }
 }
 
@@ -120,7 +120,7 @@ pub(crate) fn VerdictButton(props: &PanelProps) -> Html {
         let host = host.clone();
         Callback::from(move |_: MouseEvent| {
             if let Some((side, (outcome, at))) = goal {
-                host.dispatch(Action::Look(side));
+                host.perform(Playback::Look(side));
                 seek_to_deciding_event(&host, outcome, at);
             }
             host.show_inspector_tab(InspectorTab::Checks);

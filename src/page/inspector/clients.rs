@@ -5,7 +5,7 @@ use super::session_guarantees::SessionGuaranteesPanel;
 use crate::host::{Host, PanelProps};
 use crate::words::{self, localize};
 use quorate::model::{Lang, Outcome, PropertyKind, PropertyStatus, Span, Time};
-use quorate::session::{Action, Session};
+use quorate::session::{Playback, Session};
 use quorate::sim::{Operation, SimulatedRun};
 use quorate::verdict::is_violating_reply;
 use quorate::view::{
@@ -166,8 +166,8 @@ fn render_linearizability(props: &PanelProps, view: &ClientsView) -> Html {
     let go = at.map(|at| {
         let host = props.host.clone();
         let onclick = Callback::from(move |_: MouseEvent| {
-            host.dispatch(Action::Pause);
-            host.dispatch(Action::Seek(at));
+            host.perform(Playback::Pause);
+            host.perform(Playback::Seek(at));
         });
         html! { <button class="btn small" type="button" {onclick}>{ words::JUMP_TO.get(lang) }</button> }
     });
@@ -251,8 +251,8 @@ fn render_operation_bar(props: &PanelProps, lanes: &OperationLanes, key: usize, 
     let at = lanes.from.0 as f64 + bar.from.max(0.0) * (lanes.until.0 - lanes.from.0) as f64;
     let (host, at) = (props.host.clone(), Time(at as u64));
     let onclick = Callback::from(move |_: MouseEvent| {
-        host.dispatch(Action::Pause);
-        host.dispatch(Action::Seek(at));
+        host.perform(Playback::Pause);
+        host.perform(Playback::Seek(at));
     });
     html! {
         <svg {key} {class} x={format_percent(from)} y={format_px(row_top_px(lanes, bar.row))} width={format_percent(room)} height={format_px(BAR_HEIGHT_PX)} {onclick}>

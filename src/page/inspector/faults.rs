@@ -11,7 +11,7 @@ use crate::timeline::manual_actions::{describe_manual_action, resolve_action_tar
 use crate::words::{self, localize};
 use quorate::model::{Lang, Lie, NodeId, NodeSet, Text, Time};
 use quorate::scenario::JUMP_MAX;
-use quorate::session::{Action, Edit, Selection};
+use quorate::session::{Command, FaultEdit, ManualEdit, Playback, Selection};
 use quorate::sim::{Fault, FaultKind, ManualAction};
 
 use quorate::wording;
@@ -35,14 +35,14 @@ pub(crate) fn FaultsTab(props: &PanelProps) -> Html {
     };
     let add = |what: FaultPreset| {
         let host = host.clone();
-        button(what.name, what.help, Callback::from(move |_| what.add(&host, Edit::WINDOW)))
+        button(what.name, what.help, Callback::from(move |_| what.add(&host, FaultEdit::WINDOW)))
     };
     let random_faults = {
         let host = host.clone();
         button(
             words::ADD_STORM,
             words::STORM_HELP,
-            Callback::from(move |_| host.dispatch(Action::Edit(Edit::Storm, None))),
+            Callback::from(move |_| host.perform(FaultEdit::AddRandom)),
         )
     };
     let fault = |place: usize| {
@@ -126,9 +126,7 @@ fn ManualActionItem(props: &ManualActionItemProps) -> Html {
         describe_manual_action(&props.host, &hand, session.focused().scenario().spec(), lang)
     });
     let host = props.host.clone();
-    let remove = Callback::from(move |_: MouseEvent| {
-        host.dispatch(Action::Edit(Edit::RemoveIntervention(place), None))
-    });
+    let remove = Callback::from(move |_: MouseEvent| host.perform(ManualEdit::Remove(place)));
     render_removable_item(text, hit.filter(|hit| hit.is_none() || hand.message().is_some()), remove, lang)
 }
 
@@ -169,7 +167,7 @@ struct FaultCardProps {
 
 impl FaultCardProps {
     fn update_fault(&self, fault: Fault, gesture: Option<u32>) {
-        self.host.dispatch(Action::Edit(Edit::SetFault(self.place, fault), gesture));
+        self.host.perform(Command::edit(FaultEdit::Set(self.place, fault), gesture));
     }
 }
 
@@ -183,15 +181,15 @@ fn FaultCard(props: &FaultCardProps) -> Html {
     let select = {
         let host = host.clone();
         let next = if chosen { Selection::Nothing } else { Selection::Fault(place) };
-        Callback::from(move |_: MouseEvent| host.dispatch(Action::Select(next)))
+        Callback::from(move |_: MouseEvent| host.perform(Playback::Select(next)))
     };
     let enable = {
         let host = host.clone();
-        Callback::from(move |on| host.dispatch(Action::Edit(Edit::EnableFault(place, on), None)))
+        Callback::from(move |on| host.perform(FaultEdit::Enable(place, on)))
     };
     let remove = {
         let host = host.clone();
-        Callback::from(move |_: MouseEvent| host.dispatch(Action::Edit(Edit::RemoveFault(place), None)))
+        Callback::from(move |_: MouseEvent| host.perform(FaultEdit::Remove(place)))
     };
     let remove_name = localize(words::REMOVE_WHAT, lang, &[("what", &name)]);
     html! {

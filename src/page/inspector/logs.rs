@@ -9,7 +9,7 @@ use crate::platform::dom;
 use crate::setup::SpecById;
 use crate::words::{self, localize};
 use quorate::model::{ArgKind, Entry, Index, Lang, NodeId, NodeSet, Term};
-use quorate::session::{Action, Selection, Session};
+use quorate::session::{Command, Playback, Selection, Session};
 use quorate::tell::ExplanationTopic;
 use quorate::view::names;
 use std::collections::BTreeSet;
@@ -127,7 +127,7 @@ pub(crate) fn LogsPanel(props: &PanelProps) -> Html {
         let (host, cells) = (host.clone(), grid.committed_cells().collect::<Vec<_>>());
         Callback::from(move |event: MouseEvent| {
             if let Some((node, slot)) = event_target_cell(&event, &cells) {
-                host.dispatch(Action::Ask(ExplanationTopic::Slot(node, slot)));
+                host.perform(Command::Explain(ExplanationTopic::Slot(node, slot)));
             }
         })
     };
@@ -207,7 +207,7 @@ fn LogRowView(props: &LogRowViewProps) -> Html {
     let node = row.node;
     let select = {
         let host = host.clone();
-        Callback::from(move |_: MouseEvent| host.dispatch(Action::Select(Selection::Node(node))))
+        Callback::from(move |_: MouseEvent| host.perform(Playback::Select(Selection::Node(node))))
     };
     let cells = row.cells.iter().zip(*first..).map(|(cell, index)| match cell {
         None if index <= row.last_compacted_index => {

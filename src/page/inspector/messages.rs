@@ -6,7 +6,7 @@ use crate::host::PanelProps;
 use crate::words::{self, localize};
 use quorate::model::{Arg, MessageTone, Spec, Time, write_arg};
 use quorate::scenario::DURATION_MAX;
-use quorate::session::{Action, Edit, MessageAction, Selection};
+use quorate::session::{ManualEdit, MessageAction, Playback, Selection};
 use quorate::sim::InFlightMessage;
 use quorate::view::names;
 use yew::prelude::*;
@@ -82,7 +82,7 @@ fn render_message_item(
         let host = props.host.clone();
         Callback::from(move |_: MouseEvent| {
             let next = if chosen { Selection::Nothing } else { Selection::Message(message) };
-            host.dispatch(Action::Select(next));
+            host.perform(Playback::Select(next));
         })
     };
     let tone = match word.map(|word| word.tone) {
@@ -137,9 +137,7 @@ fn render_message_details(props: &PanelProps, spec: &Spec, flight: &InFlightMess
     let by = words::format_span(MessageAction::BY.0);
     let button = |text: quorate::model::Text, what: MessageAction| {
         let host = props.host.clone();
-        let act = Callback::from(move |_: MouseEvent| {
-            host.dispatch(Action::Edit(Edit::Touch(message, what), None))
-        });
+        let act = Callback::from(move |_: MouseEvent| host.perform(ManualEdit::Touch(message, what)));
         html! { <button class="btn small" type="button" onclick={act}>{ localize(text, lang, &[("by", &by)]) }</button> }
     };
     let hold = if flight.is_held(at) {

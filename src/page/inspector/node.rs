@@ -6,7 +6,7 @@ use crate::controls::icons::{Icon, icon};
 use crate::host::{Host, PanelProps};
 use crate::words::{self, localize};
 use quorate::model::{Arg, InspectorField, Key, Lang, NodeId, Span, Spec, Value, write_arg};
-use quorate::session::{Action, Edit, Selection, Session};
+use quorate::session::{Command, FaultEdit, ManualEdit, Playback, Selection, Session};
 use quorate::sim::{Health, NodeFrame, Timer};
 use quorate::view::names;
 use yew::prelude::*;
@@ -57,7 +57,7 @@ pub(crate) fn NodeTab(props: &PanelProps) -> Html {
         Callback::from(move |index: usize| {
             let selection =
                 index.checked_sub(1).map_or(Selection::Nothing, |index| Selection::Node(NodeId::at(index)));
-            host.dispatch(Action::Select(selection));
+            host.perform(Playback::Select(selection));
         })
     };
     let mut options = vec![AttrValue::from("–")];
@@ -170,31 +170,38 @@ fn timer_text(spec: &Spec, code: u8, timer: Timer, lang: Lang) -> String {
 
 fn render_action_buttons(props: &PanelProps, view: &SelectedNodeView) -> Html {
     let (lang, node) = (props.lang, view.node.id);
-    let button = |text: String, edit: Edit, enabled: bool| {
-        let host = props.host.clone();
-        let act = Callback::from(move |_: MouseEvent| host.dispatch(Action::Edit(edit.clone(), None)));
+    let button = |text: String, command: Command, enabled: bool| {
+        let act = props.host.perform_on_click(command);
         html! { <button key={text.clone()} class="btn small" type="button" disabled={!enabled} onclick={act}>{ text }</button> }
     };
     let health = view.node.health;
     let up = health == Health::Up;
     let word = |text: quorate::model::Text| text.get(lang).to_owned();
     let mut buttons = vec![
-        button(word(words::CRASH), Edit::Crash(node), health != Health::Crashed),
-        button(word(words::CRASH_UNSENT), Edit::CrashUnsent(node), up && view.has_messages_in_flight),
-        button(word(words::RESTART), Edit::Recover(node), health == Health::Crashed),
-        button(word(words::PAUSE), Edit::Pause(node), up),
-        button(word(words::RESUME), Edit::Recover(node), health == Health::Paused),
+        button(word(words::CRASH), FaultEdit::crash(node).into(), health != Health::Crashed),
+        button(
+            word(words::CRASH_UNSENT),
+            FaultEdit::CrashUnsent(node).into(),
+            up && view.has_messages_in_flight,
+        ),
+        button(word(words::RESTART), FaultEdit::Recover(node).into(), health == Health::Crashed),
+        button(word(words::PAUSE), FaultEdit::pause(node).into(), up),
+        button(word(words::RESUME), FaultEdit::Recover(node).into(), health == Health::Paused),
     ];
     // If timers fire only manually, each one needs a button, including those that are usually hidden.
     let timers =
         view.spec.timers.iter().enumerate().filter(|(_, timer)| timer.shown || view.has_manual_timers);
     for (code, timer) in timers {
         let label = [("timer", timer.label.get(lang))];
-        buttons.push(button(localize(words::TIME_OUT, lang, &label), Edit::Timeout(node, code as u8), up));
+        buttons.push(button(
+            localize(words::TIME_OUT, lang, &label),
+            ManualEdit::Timeout(node, code as u8).into(),
+            up,
+        ));
         if !view.has_manual_timers {
             buttons.push(button(
                 localize(words::PUT_OFF, lang, &label),
-                Edit::PutOff(node, code as u8, TIMER_POSTPONE_DELAY),
+                ManualEdit::PutOff(node, code as u8, TIMER_POSTPONE_DELAY).into(),
                 up,
             ));
         }
@@ -229,9 +236,9 @@ fn ClientRequestForm(props: &ClientRequestFormProps) -> Html {
         (0..KEY_OPTION_COUNT).map(|key| AttrValue::from(Key(key).to_string())).collect();
     let mut values = vec![AttrValue::from(words::NEW_VALUE.get(lang))];
     values.extend((0..VALUE_OPTION_COUNT).map(|value| AttrValue::from(Value(value).to_string())));
-    let button = |text: quorate::model::Text, edit: Edit| {
+    let button = |text: quorate::model::Text, edit: ManualEdit| {
         let host = host.clone();
-        let act = Callback::from(move |_: MouseEvent| host.dispatch(Action::Edit(edit.clone(), None)));
+        let act = Callback::from(move |_: MouseEvent| host.perform(edit));
         html! { <button class="btn small" type="button" disabled={!up} onclick={act}>{ text.get(lang) }</button> }
     };
     let asked = Key(*key as u8);
@@ -239,9 +246,9 @@ fn ClientRequestForm(props: &ClientRequestFormProps) -> Html {
     html! {
         <div class="buttons ask" role="group" aria-label={words::ASK.get(lang)}>
             <Picker label={words::ASK_KEY.get(lang)} options={keys} chosen={*key} on_pick={pick(&key)} />
-            { button(words::READ, Edit::Read(node, asked)) }
+            { button(words::READ, ManualEdit::Read(node, asked)) }
             <Picker label={words::ASK_VALUE.get(lang)} options={values} chosen={*value} on_pick={pick(&value)} />
-            { button(words::WRITE, Edit::Write(node, asked, written)) }
+            { button(words::WRITE, ManualEdit::Write(node, asked, written)) }
         </div>
     }
 }

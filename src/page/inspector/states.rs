@@ -5,7 +5,7 @@ use crate::host::{Host, PanelProps};
 use crate::words;
 use quorate::check::linear::Model;
 use quorate::model::{Arg, ArgKind, Command, Inspection, Lang, NodeId, Spec, write_arg};
-use quorate::session::{Action, Selection, Session};
+use quorate::session::{Playback, Selection, Session};
 use quorate::view::names;
 use yew::prelude::*;
 
@@ -45,7 +45,7 @@ pub(crate) fn NodeStateTable(props: &PanelProps) -> Html {
     let name = |node: NodeId| {
         let (name, host) = (host.node_name(node), host.clone());
         let select =
-            Callback::from(move |_: MouseEvent| host.dispatch(Action::Select(Selection::Node(node))));
+            Callback::from(move |_: MouseEvent| host.perform(Playback::Select(Selection::Node(node))));
         html! { <button type="button" class="plain" onclick={select}>{ name }</button> }
     };
     // If only the role column remains, a list is enough.

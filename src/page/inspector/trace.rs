@@ -11,7 +11,7 @@ use quorate::ask::{Export, TraceFormat};
 use quorate::model::{Lang, NoticeLevel, Time};
 use quorate::quorum::Rule;
 use quorate::scenario::{Claim, TOLD_MAX};
-use quorate::session::{Action, Session};
+use quorate::session::{Playback, Session};
 use quorate::sim::{Record, RecordKind};
 use quorate::view::TraceQuery;
 use std::ops::Range;
@@ -96,7 +96,7 @@ pub(crate) fn TraceTab(props: &PanelProps) -> Html {
             )
         });
         let (host, is_now) = (host.clone(), row + 1 == past);
-        let onclick = Callback::from(move |_: MouseEvent| host.dispatch(Action::SeekRecord(record)));
+        let onclick = Callback::from(move |_: MouseEvent| host.perform(Playback::SeekRecord(record)));
         let class = classes!(
             "trace-line",
             (row >= past).then_some("future"),
@@ -180,8 +180,8 @@ fn TraceSearchBox(props: &TraceSearchBoxProps) -> Html {
                 match found {
                     Ok(action) => {
                         said.set(String::new());
-                        host.dispatch(Action::Pause);
-                        host.dispatch(action);
+                        host.perform(Playback::Pause);
+                        host.perform(action);
                         on_found.emit(());
                     }
                     Err(why) => said.set(why),
@@ -245,16 +245,16 @@ const SUGGESTED_NODES_MAX: usize = 9;
 
 /// Returns an action that seeks to the next time at which the JSON condition in `typed` becomes true, or an error
 /// message.
-async fn find_claim_match(host: &Host, typed: &str, lang: Lang) -> Result<Action, String> {
+async fn find_claim_match(host: &Host, typed: &str, lang: Lang) -> Result<Playback, String> {
     let claim = host.read(|session| Claim::from_json(typed, session.focused().scenario()));
     let next =
         next_time_claim_holds(host, claim.map_err(|error| error.sentence(lang))?, Session::focused).await;
     // Show no message if another scenario has been opened meanwhile.
-    next.ok_or_else(String::new)?.map(Action::Seek).ok_or_else(|| words::TRACE_NEVER.get(lang).to_owned())
+    next.ok_or_else(String::new)?.map(Playback::Seek).ok_or_else(|| words::TRACE_NEVER.get(lang).to_owned())
 }
 
 /// Returns an action that seeks to the next or previous event matching a text query, or an error message.
-async fn find_text_match(host: &Host, typed: &str, on: bool, lang: Lang) -> Result<Action, String> {
+async fn find_text_match(host: &Host, typed: &str, on: bool, lang: Lang) -> Result<Playback, String> {
     let nothing = || {
         localize(
             if on { words::TRACE_NONE_LATER } else { words::TRACE_NONE_EARLIER },
@@ -277,7 +277,7 @@ async fn find_text_match(host: &Host, typed: &str, on: bool, lang: Lang) -> Resu
         let found = query.find(session.run().trace(), session.run().spec(), here, on, SEARCH_BATCH_SIZE);
         found.map_err(|next| from = next).ok().map(Some)
     };
-    run_time_sliced(|| host.read(&mut step)).await.map(Action::SeekRecord).ok_or_else(nothing)
+    run_time_sliced(|| host.read(&mut step)).await.map(Playback::SeekRecord).ok_or_else(nothing)
 }
 
 /// Buttons that save the whole trace as a file.

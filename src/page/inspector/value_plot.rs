@@ -4,7 +4,7 @@ use crate::host::sliced::{IncrementalTask, use_time_sliced};
 use crate::host::{ByAddress, PanelProps};
 use crate::words::{self, localize};
 use quorate::model::{Arg, NodeId, Time, write_arg};
-use quorate::session::{Action, Session};
+use quorate::session::{Playback, Session};
 use quorate::view::{HUES, LevelChart, LevelLine};
 use std::rc::Rc;
 use yew::prelude::*;
@@ -93,7 +93,7 @@ pub(crate) fn NodeValuePlot(props: &PanelProps) -> Html {
             let area = svg.closest("svg").ok().flatten().map(|svg| svg.get_bounding_client_rect());
             let Some(area) = area.filter(|area| area.width() > 0.0) else { return };
             let share = ((f64::from(event.client_x()) - area.left()) / area.width()).clamp(0.0, 1.0);
-            host.dispatch(Action::Seek(Time((share * end.0 as f64) as u64)));
+            host.perform(Playback::Seek(Time((share * end.0 as f64) as u64)));
         })
     };
     let name = localize(

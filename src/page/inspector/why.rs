@@ -5,7 +5,7 @@ use crate::host::{Host, PanelProps};
 use crate::platform::dom;
 use crate::words::{self, localize};
 use quorate::model::{Lang, Time};
-use quorate::session::{Action, Session};
+use quorate::session::{Playback, Session};
 use quorate::tell::{CausalStep, causes};
 use quorate::view::record_caption;
 use yew::prelude::*;
@@ -39,7 +39,7 @@ pub(crate) fn WhyTab(props: &PanelProps) -> Html {
         let record = reason.record_index;
         let go = {
             let host = host.clone();
-            Callback::from(move |_: MouseEvent| host.dispatch(Action::SeekRecord(record)))
+            Callback::from(move |_: MouseEvent| host.perform(Playback::SeekRecord(record)))
         };
         let at = words::format_time(reason.at);
         let class = classes!("why", if place == 0 { reason.colour_class.clone() } else { "old".to_owned() });

@@ -7,7 +7,7 @@ use crate::host::{ByAddress, PanelProps};
 use crate::words::{self, lesson, localize};
 use quorate::model::{Lang, Text};
 use quorate::scenario::{Claim, ClaimResult, OccurrenceIndex};
-use quorate::session::{Action, Edit, Session};
+use quorate::session::{Session, TextEdit};
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -127,7 +127,7 @@ pub(super) fn ClaimEditor(props: &PanelProps) -> Html {
     let error = use_state(String::new);
     let set_claims = |claims: Vec<Claim>| {
         let host = host.clone();
-        move || host.dispatch(Action::Edit(Edit::Claims(claims), None))
+        move || host.perform(TextEdit::Claims(claims))
     };
     let button = |name: Text, of: &str, mark: Icon, onclick: Callback<MouseEvent>| {
         let name = format!("{}: {of}", name.get(lang));
@@ -189,7 +189,7 @@ pub(super) fn ClaimEditor(props: &PanelProps) -> Html {
                 Some(slot) => *slot = claim,
                 None => claims.push(claim),
             }
-            host.dispatch(Action::Edit(Edit::Claims(claims), None));
+            host.perform(TextEdit::Claims(claims));
             typed.set(String::new());
             place.set(None);
             error.set(String::new());

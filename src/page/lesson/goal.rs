@@ -14,7 +14,7 @@ use quorate::scenario::{
     CAPTION_CHARS_MAX, CLAIMS_MAX, Claim, ClaimBound, DecisionScope, EDITABLE_FIELDS, EventPattern, Goal,
     LocalizedText, OccurrenceIndex, ReaderTask, Scenario,
 };
-use quorate::session::{Action, Session};
+use quorate::session::{Lesson, Session};
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -100,7 +100,7 @@ pub(super) fn GoalEditor(props: &GoalEditorProps) -> Html {
     let begin = {
         let host = host.clone();
         Callback::from(move |_: MouseEvent| {
-            host.dispatch(Action::Record(place));
+            host.perform(Lesson::Record(place));
             dom::focus_soon(record::RECORDER_HEADING_ID.to_owned());
         })
     };

@@ -21,7 +21,7 @@ pub(crate) use claims::ClaimList;
 use field::LocalizedTextInput;
 use quorate::model::Text;
 use quorate::scenario::{LINK_MAX, LocalizedText, ReaderTask, Scenario, StoryProblem, TEXT_MAX, TITLE_MAX};
-use quorate::session::{Action, Edit};
+use quorate::session::{Command, Lesson, TextEdit};
 pub(crate) use record::SolutionRecorder;
 use std::rc::Rc;
 use steps::StoryStepList;
@@ -61,11 +61,11 @@ pub(crate) fn LessonEditor(props: &LessonEditorProps) -> Html {
     let PanelProps { host, lang, .. } = &props.panel;
     let lang = *lang;
     let scenario = host.read(|session| Rc::clone(session.scenario()));
-    let write = |edit: fn(LocalizedText) -> Edit, of: fn(&Scenario) -> &LocalizedText| {
+    let write = |edit: fn(LocalizedText) -> TextEdit, of: fn(&Scenario) -> &LocalizedText| {
         let host = host.clone();
         Callback::from(move |(words, gesture): (LocalizedText, u32)| {
             let words = host.read(|session| without_stale_translations(words, of(session.opened())));
-            host.dispatch(Action::Edit(edit(words), Some(gesture)));
+            host.perform(Command::edit(edit(words), Some(gesture)));
         })
     };
     let open = use_state_eq(|| None::<usize>);
@@ -99,7 +99,7 @@ pub(crate) fn LessonEditor(props: &LessonEditorProps) -> Html {
                         reported_problem.set(found);
                     } else {
                         reported_problem.set(None);
-                        host.dispatch(Action::Retell);
+                        host.perform(Lesson::Retell);
                         on_mode.emit(PageMode::Watch);
                     }
                 }
@@ -133,14 +133,14 @@ pub(crate) fn LessonEditor(props: &LessonEditorProps) -> Html {
             <UnfinishedLessonWarning panel={props.panel.clone()} found={*reported_problem} on_go={settle} />
             <div class="tab-panel lesson">
                 { render_story_hint(&props.panel, &scenario) }
-                <LocalizedTextInput host={host.clone()} id="lesson-title" label={texts::LESSON_TITLE.get(lang)} {lang} words={scenario.title.clone()} most={TITLE_MAX} bare=true on_write={write(Edit::Title, |scenario| &scenario.title)} />
+                <LocalizedTextInput host={host.clone()} id="lesson-title" label={texts::LESSON_TITLE.get(lang)} {lang} words={scenario.title.clone()} most={TITLE_MAX} bare=true on_write={write(TextEdit::Title, |scenario| &scenario.title)} />
                 <p class="hint">{ texts::LESSON_LANG.get(lang) }</p>
                 <StoryStepList panel={props.panel.clone()} open={open.clone()} {findings} />
                 if !scenario.unfit.is_empty() { { unfit::render_unfit_section(&props.panel, &scenario.unfit) } }
                 <NextLessonPicker ..props.panel.clone() />
                 <details class="fold">
                     <summary><h2>{ texts::LESSON_TEXT.get(lang) }</h2></summary>
-                    <LocalizedTextInput host={host.clone()} id="lesson-text" label={texts::LESSON_TEXT.get(lang)} {lang} words={scenario.text.clone()} most={TEXT_MAX} lines=4 bare=true on_write={write(Edit::Text, |scenario| &scenario.text)} />
+                    <LocalizedTextInput host={host.clone()} id="lesson-text" label={texts::LESSON_TEXT.get(lang)} {lang} words={scenario.text.clone()} most={TEXT_MAX} lines=4 bare=true on_write={write(TextEdit::Text, |scenario| &scenario.text)} />
                 </details>
                 <details class="fold" ontoggle={fold}>
                     <summary><h2>{ words::CLAIMS.get(lang) }</h2></summary>
@@ -155,11 +155,11 @@ pub(crate) fn LessonEditor(props: &LessonEditorProps) -> Html {
 /// a new lesson can be written.
 fn render_story_hint(panel: &PanelProps, scenario: &Scenario) -> Html {
     let PanelProps { host, lang, .. } = panel;
-    let hint = |said: Text, done: Text, edits: Vec<Edit>| {
+    let hint = |said: Text, done: Text, edits: Vec<TextEdit>| {
         let host = host.clone();
         let onclick = Callback::from(move |_: MouseEvent| {
             let gesture = Some(host.new_gesture_id());
-            edits.iter().for_each(|edit| host.dispatch(Action::Edit(edit.clone(), gesture)));
+            edits.iter().for_each(|edit| host.perform(Command::edit(edit.clone(), gesture)));
             dom::focus_soon("lesson".to_owned());
         });
         html! {
@@ -177,17 +177,17 @@ fn render_story_hint(panel: &PanelProps, scenario: &Scenario) -> Html {
             && (!session.is_edited() || scenario.is_outdated)
     });
     let clear = vec![
-        Edit::Title(LocalizedText::default()),
-        Edit::Text(LocalizedText::default()),
-        Edit::Claims(Vec::new()),
-        Edit::Story(Vec::new()),
-        Edit::Next(String::new()),
-        Edit::Unfit(Vec::new()),
+        TextEdit::Title(LocalizedText::default()),
+        TextEdit::Text(LocalizedText::default()),
+        TextEdit::Claims(Vec::new()),
+        TextEdit::Story(Vec::new()),
+        TextEdit::Next(String::new()),
+        TextEdit::Unfit(Vec::new()),
     ];
     html! {
         <div>
             if is_of_gallery { { hint(texts::LESSON_GIVEN, texts::LESSON_EMPTY, clear) } }
-            if scenario.is_outdated { { hint(texts::LESSON_OUTDATED, texts::LESSON_CHECKED, vec![Edit::Story(scenario.story.clone())]) } }
+            if scenario.is_outdated { { hint(texts::LESSON_OUTDATED, texts::LESSON_CHECKED, vec![TextEdit::Story(scenario.story.clone())]) } }
         </div>
     }
 }
@@ -214,14 +214,14 @@ fn NextLessonPicker(props: &PanelProps) -> Html {
         Callback::from(move |place: usize| {
             by_link.set(place == 1);
             let id = place.checked_sub(2).and_then(|place| gallery.get(place)).map_or("", |(id, _)| id);
-            host.dispatch(Action::Edit(Edit::Next(id.to_owned()), None));
+            host.perform(TextEdit::Next(id.to_owned()));
         })
     };
     let on_write = {
         let host = host.clone();
         Callback::from(move |(words, gesture): (LocalizedText, u32)| {
             let link = words.get(lang).trim().to_owned();
-            host.dispatch(Action::Edit(Edit::Next(link), Some(gesture)));
+            host.perform(Command::edit(TextEdit::Next(link), Some(gesture)));
         })
     };
     html! {

@@ -5,7 +5,7 @@ use super::goal::describe_conditions;
 use crate::controls::icons::{Icon, icon};
 use crate::host::PanelProps;
 use crate::words::lesson as texts;
-use quorate::session::{Action, GoalProgress, Session};
+use quorate::session::{GoalProgress, Lesson, Session};
 use yew::prelude::*;
 
 /// The ID of the heading that gets the focus when an author starts recording a goal's solution.
@@ -28,7 +28,7 @@ pub(crate) fn SolutionRecorder(props: &PanelProps) -> Html {
         let host = host.clone();
         Callback::from(move |_: MouseEvent| {
             let goal = host.read(Session::recording_goal_index);
-            host.dispatch(Action::KeepSolution(keep));
+            host.perform(Lesson::KeepSolution(keep));
             host.show_lesson_editor(goal);
         })
     };

@@ -15,7 +15,7 @@ use quorate::scenario::{
     CAPTION_CHARS_MAX, GOALS_MAX, LocalizedText, ReaderTask, STORY_STEPS_MAX, StoryPosition, StoryProblem,
     StoryStep, is_short,
 };
-use quorate::session::{Action, Edit, Session, StoryStepKind};
+use quorate::session::{Command, Playback, Session, StoryStepKind, TextEdit};
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -81,7 +81,7 @@ pub(super) fn StoryStepList(props: &StoryStepListProps) -> Html {
             let mut story = scenario.story.clone();
             if from < story.len() && to < story.len() {
                 story.swap(from, to);
-                host.dispatch(Action::Edit(Edit::Story(story), None));
+                host.perform(TextEdit::Story(story));
                 open.set(Some(to));
                 dom::focus_soon(focus.to_owned());
             }
@@ -108,7 +108,7 @@ pub(super) fn StoryStepList(props: &StoryStepListProps) -> Html {
             let (host, open) = (host.clone(), open.clone());
             Callback::from(move |_: MouseEvent| {
                 if let Some(told) = told {
-                    host.dispatch(Action::Seek(told.at));
+                    host.perform(Playback::Seek(told.at));
                 }
                 open.set((*open != Some(place)).then_some(place));
             })
@@ -219,12 +219,12 @@ fn add_step_button(
     let is_full =
         scenario.story.len() >= STORY_STEPS_MAX || (step == StoryStepKind::Reach && goals >= GOALS_MAX);
     let onclick = Callback::from(move |_: MouseEvent| {
-        host.dispatch(Action::Pause);
+        host.perform(Playback::Pause);
         let (place, story_step) = host.read(|session| session.new_step(step, lang));
         let has_trigger = story_step.trigger.is_some();
         let mut story = scenario.story.clone();
         story.insert(place, story_step);
-        host.dispatch(Action::Edit(Edit::Story(story), None));
+        host.perform(TextEdit::Story(story));
         open.set(Some(place));
         note.set(if has_trigger {
             host.read(|session| early_placement_note(session, place, lang))
@@ -307,7 +307,7 @@ pub(super) fn edit_story_step(
     let mut story = host.read(|session| session.scenario().story.clone());
     if let Some(story_step) = story.get_mut(place) {
         change(story_step);
-        host.dispatch(Action::Edit(Edit::Story(story), gesture));
+        host.perform(Command::edit(TextEdit::Story(story), gesture));
     }
 }
 
@@ -352,7 +352,7 @@ fn StoryStepEditor(props: &StoryStepEditorProps) -> Html {
             let mut story = host.read(|session| session.scenario().story.clone());
             if place < story.len() {
                 story.remove(place);
-                host.dispatch(Action::Edit(Edit::Story(story), None));
+                host.perform(TextEdit::Story(story));
                 on_removed.emit(());
                 dom::focus_soon("lesson".to_owned());
             }
@@ -383,7 +383,7 @@ fn StoryStepEditor(props: &StoryStepEditorProps) -> Html {
         let (host, on_moved) = (host.clone(), props.on_moved.clone());
         let onclick = Callback::from(move |_: MouseEvent| {
             if let Some((place, story)) = host.read(|session| session.story_with_step_at_playhead(place)) {
-                host.dispatch(Action::Edit(Edit::Story(story), None));
+                host.perform(TextEdit::Story(story));
                 on_moved.emit(place);
             }
         });

@@ -5,7 +5,7 @@ use crate::host::PanelProps;
 use crate::words::lesson as texts;
 use quorate::model::Lang;
 use quorate::scenario::UnfitPart;
-use quorate::session::{Action, Edit};
+use quorate::session::TextEdit;
 use yew::prelude::*;
 
 /// Renders each part with a button that removes it. `on_change` receives the remaining parts.
@@ -31,7 +31,7 @@ pub(super) fn render_unfit_parts(
 /// Renders the unfit parts that do not belong to a story step.
 pub(super) fn render_unfit_section(PanelProps { host, lang, .. }: &PanelProps, parts: &[UnfitPart]) -> Html {
     let host = host.clone();
-    let on_change = Callback::from(move |parts| host.dispatch(Action::Edit(Edit::Unfit(parts), None)));
+    let on_change = Callback::from(move |parts| host.perform(TextEdit::Unfit(parts)));
     html! {
         <section class="part" aria-label={texts::UNFIT.get(*lang)}>
             <h2>{ texts::UNFIT.get(*lang) }</h2>

@@ -1,12 +1,11 @@
 //! What a live run shows below its weights: the two figures, the sliders for the network, and the link to a what-if.
 //! This module is loaded lazily.
 
-use super::perform_on_click;
 use crate::controls::{Slider, SliderScale};
 use crate::host::PanelProps;
 use quorate::model::{Lang, OutageCause, Span, Text, said};
 use quorate::scenario::NetworkCondition;
-use quorate::session::{Intent, LiveIntent};
+use quorate::session::{Command, Edit, VotesEdit};
 use quorate::status::{LiveStatus, ServiceState};
 use std::cmp::Ordering;
 use yew::prelude::*;
@@ -81,7 +80,7 @@ pub(crate) fn render_conditions(PanelProps { host, lang, .. }: &PanelProps) -> H
             (format!("{value}{unit}"), SliderScale::Linear { min: 0, max: condition.max() / step });
         let performer = host.clone();
         let on_change = move |(steps, gesture): (u64, u32)| {
-            performer.perform(Intent::Live(LiveIntent::SetNetwork(condition, steps * step, Some(gesture))));
+            performer.perform(Command::edit(Edit::Condition(condition, steps * step), Some(gesture)));
         };
         html! {
             <div>
@@ -94,7 +93,7 @@ pub(crate) fn render_conditions(PanelProps { host, lang, .. }: &PanelProps) -> H
     let has_sliders = host.read(|session| session.may_edit("faults"));
     // In Present mode, the comparison would interrupt the answer to a question.
     let what_if = host.read(|session| session.can_apply_votes_from_start() && !session.is_presented()).then(|| {
-        let onclick = perform_on_click(host, Intent::Live(LiveIntent::ApplyVotesFromStart)).reform(|event| {
+        let onclick = host.perform_on_click(VotesEdit::ApplyFromStart.into()).reform(|event| {
             // This button is about to be removed, so the focus must move.
             crate::platform::dom::focus_soon("live-toggle".to_owned());
             event

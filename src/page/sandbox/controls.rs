@@ -1,6 +1,5 @@
 //! The menus of the sandbox, and the playback buttons.
 
-use super::perform_on_click;
 use crate::canvas::words::{PAUSE, PLAY, SPEED, TRANSPORT};
 use crate::controls::Picker;
 use crate::controls::icons::{Icon, icon};
@@ -9,7 +8,7 @@ use crate::words::{START_AGAIN, UNDO};
 use quorate::catalogue::{Entry, PROTOCOLS, Problem};
 use quorate::model::{CompactSort as _, Lang, Text, said};
 use quorate::scenario::Scenario;
-use quorate::session::{Action, Intent, LiveIntent, Session, Speed, StateEditorAction};
+use quorate::session::{Command, History, Lesson, Open, Playback, Sandbox, Session, Speed, StateEdit};
 use std::cell::Cell;
 use yew::prelude::*;
 
@@ -24,7 +23,7 @@ const NODES_MAX: usize = 9;
 pub(crate) fn open(host: &Host, entry: &Entry) {
     let entry = PROTOCOLS.iter().find(|listed| *listed == entry).unwrap_or(&PROTOCOLS[0]);
     host.shared_state::<Tour>().0.set(None);
-    host.perform(Intent::Live(LiveIntent::Open(Box::new(Scenario::sandbox(entry)), None)));
+    host.perform(Open::Live(Box::new(Scenario::sandbox(entry)), None));
     host.show_watch_view();
 }
 
@@ -41,7 +40,7 @@ pub(crate) fn render_tour_button(host: &Host, lang: Lang) -> Option<Html> {
         let host = host.clone();
         let onclick = move |_| {
             host.shared_state::<Tour>().0.set(Some(entry));
-            host.perform(Intent::Live(LiveIntent::PlayIntroStory));
+            host.perform(Open::IntroStory);
         };
         html! { <button class="btn quiet" type="button" {onclick}>{ text!("Tour").get(lang) }</button> }
     })
@@ -81,7 +80,7 @@ pub(crate) fn render_state_button(host: &Host, lang: Lang) -> Html {
             }
         }
         host.show_watch_view();
-        host.perform(Intent::EditStartingState(StateEditorAction::Open));
+        host.perform(StateEdit::Open);
     };
     html! { <button class="btn" type="button" {onclick}>{ text!("Set the state").get(lang) }</button> }
 }
@@ -129,15 +128,15 @@ pub(crate) fn render_cluster_pickers(host: &Host, lang: Lang) -> Option<Html> {
     let places =
         Vec::from([text!("One site"), text!("Three regions")].map(|text| AttrValue::from(text.get(lang))));
     let host = host.clone();
-    let perform = Callback::from(move |intent| host.perform(Intent::Live(intent)));
-    let on_protocol = perform.reform(move |index: usize| LiveIntent::SwitchProtocol(listed[index]));
-    let on_count = perform.reform(move |index: usize| LiveIntent::SetNodeCount(least + index));
+    let perform = Callback::from(move |command: Sandbox| host.perform(command));
+    let on_protocol = perform.reform(move |index: usize| Sandbox::SwitchProtocol(listed[index]));
+    let on_count = perform.reform(move |index: usize| Sandbox::SetNodeCount(least + index));
     Some(html! {
         <div class="cluster-pickers">
             <Picker label={text!("Sandbox protocol").get(lang)} options={protocols} {groups} chosen={protocol} on_pick={on_protocol} />
             <Picker label={text!("Number of nodes").get(lang)} options={counts} chosen={nodes - least} on_pick={on_count} />
             if let Some(has_regions) = has_regions {
-                <Picker label={text!("Where the nodes are").get(lang)} options={places} chosen={usize::from(has_regions)} on_pick={perform.reform(|index| LiveIntent::SetRegions(index == 1))} />
+                <Picker label={text!("Where the nodes are").get(lang)} options={places} chosen={usize::from(has_regions)} on_pick={perform.reform(|index| Sandbox::SetRegions(index == 1))} />
             }
         </div>
     })
@@ -162,14 +161,14 @@ pub(crate) fn render_playback_controls(host: &Host, lang: Lang) -> Html {
     let on_pick = {
         let host = host.clone();
         move |index: usize| match is_live {
-            true => host.dispatch(Action::SetSpeed(Speed::Ratio(Speed::LIVE_RATIO * SPEEDS[index].0))),
+            true => host.perform(Playback::SetSpeed(Speed::Ratio(Speed::LIVE_RATIO * SPEEDS[index].0))),
             false => host.set_reading_time_factor(1.0 / SPEEDS[index].0),
         }
     };
-    let (step, again) = match (is_live, host.read(Session::is_presented)) {
-        (false, _) => (Intent::Act(Action::Tell(1)), Intent::Act(Action::Seek(start))),
-        (true, true) => (Intent::Live(LiveIntent::NextStep), Intent::Live(LiveIntent::StartAgain)),
-        (true, false) => (Intent::Act(Action::Step(1)), Intent::Live(LiveIntent::StartAgain)),
+    let (step, again): (Command, Command) = match (is_live, host.read(Session::is_presented)) {
+        (false, _) => (Playback::Tell(1).into(), Playback::Seek(start).into()),
+        (true, true) => (Lesson::NextStep.into(), Sandbox::StartAgain.into()),
+        (true, false) => (Playback::Step(1).into(), Sandbox::StartAgain.into()),
     };
     // Nobody reads captions at the highest speed.
     let speeds = &SPEEDS[..SPEEDS.len() - usize::from(!is_live)];
@@ -177,18 +176,18 @@ pub(crate) fn render_playback_controls(host: &Host, lang: Lang) -> Html {
     let can_undo = host.read(|session| session.can_undo_redo().0);
     html! {
         <div class="live-transport" role="group" aria-label={TRANSPORT.get(lang)}>
-            <button id="live-toggle" class={classes!("btn", (is_live && !is_playing).then_some("primary"))} type="button" onclick={perform_on_click(host, Intent::Act(Action::Toggle))}>
+            <button id="live-toggle" class={classes!("btn", (is_live && !is_playing).then_some("primary"))} type="button" onclick={host.perform_on_click(Playback::Toggle.into())}>
                 { if is_playing { PAUSE } else { PLAY }.get(lang) }
             </button>
-            <button class="btn" type="button" onclick={perform_on_click(host, step)}>{ text!("Step").get(lang) }</button>
+            <button class="btn" type="button" onclick={host.perform_on_click(step)}>{ text!("Step").get(lang) }</button>
             <Picker label={SPEED.get(lang)} {options} {chosen} {on_pick} />
             // An embed has this button in its own bar.
             if !host.is_embedded() {
-                <button class="btn" type="button" onclick={perform_on_click(host, again)}>{ START_AGAIN.get(lang) }</button>
+                <button class="btn" type="button" onclick={host.perform_on_click(again)}>{ START_AGAIN.get(lang) }</button>
             }
             // A story has this button below its caption.
             if is_live {
-                <button class="btn icon-only" type="button" aria-label={UNDO.get(lang)} title={UNDO.get(lang)} aria-disabled={(!can_undo).then_some("true")} onclick={perform_on_click(host, Intent::Act(Action::Undo))}>{ icon(Icon::Undo) }</button>
+                <button class="btn icon-only" type="button" aria-label={UNDO.get(lang)} title={UNDO.get(lang)} aria-disabled={(!can_undo).then_some("true")} onclick={host.perform_on_click(History::Undo.into())}>{ icon(Icon::Undo) }</button>
             }
             // An embed has no Tools menu. It loads the editor only if its scenario has a starting state.
             if host.is_embedded() && is_live && host.read(|session| session.opened().has_starting_state() && session.scenario().entry.starting_state_kind.is_some()) { { render_state_button(host, lang) } }

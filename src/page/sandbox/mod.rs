@@ -16,8 +16,7 @@ pub(crate) use controls::{
 };
 pub(crate) use panel::render_panel;
 
-use crate::host::{Host, PanelProps};
-use quorate::session::Intent;
+use crate::host::PanelProps;
 use yew::prelude::*;
 
 /// Renders the buttons below the status: suggestions in the sandbox, and navigation in an interrupted lesson.
@@ -29,10 +28,4 @@ pub(crate) fn render_live_actions(PanelProps { host, lang, .. }: &PanelProps) ->
         }
         false => html! { <div class="detour-do">{ presenter::render_navigation(host, *lang) }{ card }</div> },
     }
-}
-
-/// Returns a click handler that performs an intent.
-fn perform_on_click(host: &Host, intent: Intent) -> Callback<MouseEvent> {
-    let host = host.clone();
-    Callback::from(move |_| host.perform(intent.clone()))
 }

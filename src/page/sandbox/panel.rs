@@ -1,12 +1,11 @@
 //! The panel of a live run, which shows the current status and suggests what to try. After a what-if edit, such as
 //! moving an earlier fault, it shows the comparison instead.
 
-use super::perform_on_click;
 use crate::host::{Host, PanelProps};
 use crate::stage::caption_links::render_linked_caption;
 use crate::words::{RUN_FULL, with_non_breaking_spaces};
 use quorate::model::Lang;
-use quorate::session::{Action, Intent, Session};
+use quorate::session::{Playback, Session};
 use quorate::status::introduction;
 use yew::prelude::*;
 
@@ -80,7 +79,7 @@ pub(crate) fn render_panel(props: &PanelProps) -> Html {
                 if !host.read(Session::is_presented) { { host.render_changes_table(props) } }
                 <p class="cause" aria-live="polite">{ tied(&detail) }</p>
                 <div class="say-do suggestion">
-                    <span class="going"><button id="go-on" class="go" type="button" onclick={perform_on_click(host, Intent::Act(Action::Play))}>{ text!("Continue").get(lang) }</button></span>
+                    <span class="going"><button id="go-on" class="go" type="button" onclick={host.perform_on_click(Playback::Play.into())}>{ text!("Continue").get(lang) }</button></span>
                 </div>
             } else {
                 { host.render_live_actions(props) }

@@ -1,13 +1,12 @@
 //! The controls below a live run's caption in Present mode: the navigation buttons of an interrupted lesson, and
 //! the leader's card.
 
-use super::perform_on_click;
 use crate::host::Host;
 use crate::platform::dom;
 use crate::stage::progress;
 use crate::words::{BACK_TO_LESSON, WATCH_BACK, WATCH_NEXT};
 use quorate::model::{Lang, NodeId};
-use quorate::session::{Action, Intent, LiveIntent, Session};
+use quorate::session::{History, Lesson, Session};
 use quorate::sim::Health;
 use yew::prelude::*;
 
@@ -25,15 +24,15 @@ pub(super) fn render_leader_card(host: &Host) -> Option<Html> {
 }
 
 pub(super) fn render_navigation(host: &Host, lang: Lang) -> Html {
-    let to_lesson = perform_on_click(host, Intent::Act(Action::Revert)).reform(|event| {
+    let to_lesson = host.perform_on_click(History::Revert.into()).reform(|event| {
         // This button is about to be removed, so the focus must move.
         dom::focus_soon("go-on".to_owned());
         event
     });
     html! {
         <span class="going">
-            <button class="btn" type="button" onclick={perform_on_click(host, Intent::Live(LiveIntent::PreviousStep))}>{ WATCH_BACK.get(lang) }</button>
-            <button id="go-on" class="go" type="button" onclick={perform_on_click(host, Intent::Live(LiveIntent::NextStep))}>{ WATCH_NEXT.get(lang) }</button>
+            <button class="btn" type="button" onclick={host.perform_on_click(Lesson::PreviousStep.into())}>{ WATCH_BACK.get(lang) }</button>
+            <button id="go-on" class="go" type="button" onclick={host.perform_on_click(Lesson::NextStep.into())}>{ WATCH_NEXT.get(lang) }</button>
             { super::suggestions::render_write_button(host, lang) }
             <button class="btn" type="button" aria-keyshortcuts="L" onclick={to_lesson}>{ BACK_TO_LESSON.get(lang) }<kbd class="not-phone" aria-hidden="true">{ "L" }</kbd></button>
         </span>

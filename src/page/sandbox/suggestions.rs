@@ -5,36 +5,30 @@ use crate::host::Host;
 use crate::words::START_AGAIN;
 use quorate::catalogue::Problem;
 use quorate::model::{Key, Lang, NodeSet};
-use quorate::scenario::Parameter;
-use quorate::session::{Edit, Intent, LiveIntent, Session};
+use quorate::session::{Command, Edit, FaultEdit, ManualEdit, Sandbox, Session, VotesEdit};
 use quorate::sim::Health;
 use quorate::status::Suggestion;
 use yew::prelude::*;
 
-/// Returns the intent that carries out a suggestion. Call it when the button is pressed, because the edits depend on the
+/// Returns the command that carries out a suggestion. Call it when the button is pressed, because the edits depend on the
 /// playhead.
-fn to_intent(suggestion: Suggestion, host: &Host, session: &Session) -> LiveIntent {
-    LiveIntent::ApplyEdits(match suggestion {
-        Suggestion::Crash(nodes) => nodes.iter().map(Edit::Crash).collect(),
-        Suggestion::Restart(nodes) => nodes.iter().map(Edit::Recover).collect(),
-        Suggestion::Resume(node) => vec![Edit::Recover(node)],
-        Suggestion::Split(side) => session.edits_to_partition(side),
+fn to_command(suggestion: Suggestion, host: &Host, session: &Session) -> Command {
+    match suggestion {
+        Suggestion::Crash(nodes) => Edit::Faults(nodes.iter().map(FaultEdit::crash).collect()).into(),
+        Suggestion::Restart(nodes) => Edit::Faults(nodes.iter().map(FaultEdit::Recover).collect()).into(),
+        Suggestion::Resume(node) => FaultEdit::Recover(node).into(),
+        Suggestion::Split(side) => Edit::Faults(session.edits_to_partition(side)).into(),
         Suggestion::Promote(node, timer) | Suggestion::Follow(node, timer) => {
-            vec![Edit::Timeout(node, timer)]
+            ManualEdit::Timeout(node, timer).into()
         }
-        Suggestion::Heal => session.edits_to_repair_network(),
-        Suggestion::RepairDisk(node) => session.repairing_disk(node),
-        Suggestion::Propose(node) => vec![Edit::Write(node, Key(0), None)],
-        Suggestion::UndoChange(index) => vec![Edit::RemoveChange(index)],
-        Suggestion::AddVotes(nodes, weight) => {
-            let weights = &session.scenario_for_votes().weights;
-            let raised =
-                nodes.iter().map(|node| (Parameter::Weight(node), weight.max(weights[node.index()]).into()));
-            return LiveIntent::ChangeVotes(raised.collect(), None);
-        }
-        Suggestion::StartAgain if host.is_embedded() => return LiveIntent::RemoveActions,
-        Suggestion::StartAgain => return LiveIntent::StartAgain,
-    })
+        Suggestion::Heal => Edit::Faults(session.edits_to_repair_network()).into(),
+        Suggestion::RepairDisk(node) => Edit::Faults(session.repairing_disk(node)).into(),
+        Suggestion::Propose(node) => ManualEdit::Write(node, Key(0), None).into(),
+        Suggestion::UndoChange(index) => VotesEdit::Withdraw(index).into(),
+        Suggestion::AddVotes(nodes, weight) => VotesEdit::Raise(nodes, weight).into(),
+        Suggestion::StartAgain if host.is_embedded() => Sandbox::RemoveActions.into(),
+        Suggestion::StartAgain => Sandbox::StartAgain.into(),
+    }
 }
 
 /// Returns the label of a suggestion's button, or `None` if the session does not allow it.
@@ -98,7 +92,7 @@ pub(super) fn render_write_button(host: &Host, lang: Lang) -> Option<Html> {
                 client.map(|client| client.key).unwrap_or_default(),
             ))
         });
-        host.perform(Intent::Live(LiveIntent::ApplyEdits(Vec::from_iter(edit))));
+        edit.into_iter().for_each(|edit| host.perform(edit));
     };
     is_offered.then(|| html! { <button key="write" class="btn write" type="button" {onclick}>{ WRITE.get(lang) }</button> })
 }
@@ -114,7 +108,7 @@ pub(super) fn render_suggestions(host: &Host, lang: Lang) -> Html {
     // Each button stays the same element whatever its text, so that it keeps the focus.
     let buttons = offered.into_iter().enumerate().map(|(place, (suggestion, label))| {
         let (text, host) = (host.apply_names(&label), host.clone());
-        let onclick = move |_| host.perform(Intent::Live(host.read(|session| to_intent(suggestion, &host, session))));
+        let onclick = move |_| host.perform(host.read(|session| to_command(suggestion, &host, session)));
         let is_first = place == 0;
         html! { <button key={place} id={is_first.then_some("go-on")} class={if is_first { "go" } else { "btn" }} type="button" {onclick}>{ text }</button> }
     });

@@ -7,7 +7,7 @@ use crate::platform::dom;
 use crate::words::localize;
 use quorate::course::Exercise;
 use quorate::model::{Lang, Text};
-use quorate::session::Action;
+use quorate::session::Open;
 use wasm_bindgen::JsValue;
 use yew::prelude::*;
 
@@ -112,7 +112,7 @@ fn show_solution(host: &Host, exercise: &Exercise) {
     if drafts::current_draft(host, Some(exercise)).is_none() {
         drafts::save_open_code(host);
     }
-    host.dispatch(Action::Open(Box::new(exercise.solution(host.lang())), None));
+    host.perform(Open::Scenario(Box::new(exercise.solution(host.lang())), None));
 }
 
 /// Renders a notice if the open code is not saved, is not the student's draft, or has an unknown author.

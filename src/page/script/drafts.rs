@@ -9,7 +9,7 @@ use super::{homework, source_code, words};
 use crate::host::{Host, storage, student};
 use quorate::course::{Exercise, exercise_of};
 use quorate::scenario::Handout;
-use quorate::session::Intent;
+use quorate::session::Edit;
 use serde::{Deserialize, Serialize};
 use std::cell::Cell;
 use std::collections::BTreeSet;
@@ -194,7 +194,7 @@ pub(super) fn record_passing_code(host: &Host, exercise: &Exercise, code: &str) 
 
 /// Sets the open scenario's script, or shows why that is not allowed. Returns whether the script was accepted.
 fn try_set_script(host: &Host, code: &str) -> bool {
-    host.perform(Intent::SetScript(code.to_owned()));
+    host.perform(Edit::Script(code.to_owned()));
     host.read(source_code) == code
 }
 

@@ -8,7 +8,7 @@ use crate::platform::dom;
 use quorate::course::{EXERCISES, Exercise, example, exercise_of, scenario_of};
 use quorate::model::Lang;
 use quorate::scenario::{InputError, Scenario};
-use quorate::session::{Action, Intent};
+use quorate::session::{Edit, Open};
 use yew::prelude::*;
 
 /// Returns the exercises in order, followed by `None` for the user's own protocol.
@@ -66,7 +66,7 @@ fn open_scenario(host: &Host, exercise: Option<&Exercise>, scenario: Scenario) {
     if exercise.is_some() && exercise == host.read(homework::current_exercise) {
         homework::open_with_same_handout(host, scenario);
     } else {
-        host.dispatch(Action::Open(Box::new(scenario), None));
+        host.perform(Open::Scenario(Box::new(scenario), None));
     }
 }
 
@@ -110,7 +110,7 @@ pub(crate) fn switch_to_user_code(host: &Host) {
     when_interpreter_ready(host, |host| {
         let code =
             drafts::current_draft(host, None).or_else(|| example(host.lang()).script().map(str::to_owned));
-        host.perform(Intent::SetScript(code.unwrap_or_default()));
+        host.perform(Edit::Script(code.unwrap_or_default()));
         if host.read(|session| session.focused().scenario().script().is_some()) {
             show_code(host);
         }

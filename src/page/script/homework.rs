@@ -7,7 +7,7 @@ use crate::words::localize;
 use quorate::course::{Exercise, exercise_of, scenario_of};
 use quorate::model::Lang;
 use quorate::scenario::{Handout, Scenario};
-use quorate::session::{Action, Session};
+use quorate::session::{Open, Session};
 
 /// Returns the handout details of the open homework, or `None` if no homework is open.
 pub(crate) fn current_handout(session: &Session) -> Option<Handout> {
@@ -96,7 +96,10 @@ pub(super) fn current_exercise(session: &Session) -> Option<&'static Exercise> {
 
 /// Opens a scenario as part of the same student's homework.
 pub(super) fn open_with_same_handout(host: &Host, scenario: Scenario) {
-    host.dispatch(Action::Open(Box::new(Scenario { handout: host.read(current_handout), ..scenario }), None));
+    host.perform(Open::Scenario(
+        Box::new(Scenario { handout: host.read(current_handout), ..scenario }),
+        None,
+    ));
 }
 
 /// Returns the scenario that the student hands in, which is the exercise with the open code. Returns `None` if no

@@ -23,9 +23,9 @@ use crate::platform::parts::{self, later};
 use crate::words::NO_INTERPRETER;
 pub(crate) use exercises::{open_code, render_gallery_cards, switch_to_user_code};
 use quorate::model::late::{FunctionTable, LazyTable};
-use quorate::model::{Fact, Lang, Text};
-use quorate::scenario::{InputError, Scenario};
-use quorate::session::{Action, Intent, Session};
+use quorate::model::{Fact, Lang, Text, Time};
+use quorate::scenario::Scenario;
+use quorate::session::{Applied, Open, Rejected, Session};
 use std::cell::Cell;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
@@ -88,21 +88,19 @@ fn load_script_support_then(host: &Host, failure: Text, then: Box<dyn FnOnce(&Ho
     });
 }
 
-/// Performs a user command on the session. A command that opens the first script is deferred until the JavaScript
-/// interpreter has loaded.
-pub(crate) fn perform_intent(
+/// Opens a scenario. The first one that has a script is deferred until the JavaScript interpreter has loaded.
+pub(crate) fn open_scenario(
     host: &Host,
     session: &mut Session,
-    mut intent: Intent,
-) -> Result<(), InputError> {
-    if matches!(&intent, Intent::Act(Action::Open(scenario, _)) if awaits_interpreter(scenario)) {
-        when_interpreter_ready(host, |host| host.perform(intent));
-        return Ok(());
+    mut scenario: Box<Scenario>,
+    at: Option<Time>,
+) -> Result<Applied, Rejected> {
+    if awaits_interpreter(&scenario) {
+        when_interpreter_ready(host, move |host| host.perform(Open::Scenario(scenario, at)));
+        return Ok(Applied::Unchanged);
     }
-    if let Intent::Act(Action::Open(scenario, _)) = &mut intent {
-        homework::inherit_handout(session, scenario);
-    }
-    session.perform(intent)
+    homework::inherit_handout(session, &mut scenario);
+    session.perform(Open::Scenario(scenario, at).into())
 }
 
 /// Renders the code panel if the focused run uses a script.

@@ -12,7 +12,7 @@ use crate::words::{NOT_OPENED, localize};
 use quorate::course::{Exercise, TestCheck, TestReport, exercise_of};
 use quorate::model::{Lang, Time};
 use quorate::scenario::{Scenario, from_json, to_json};
-use quorate::session::{Action, Session};
+use quorate::session::{Open, Playback, Session};
 use quorate::verdict::Judgement;
 use std::cell::RefCell;
 use std::rc::{Rc, Weak};
@@ -171,7 +171,7 @@ fn finish(host: &Host, report: TestReport) {
         // The title of the open run says that the test has failed.
         match test.exercise {
             Some(_) => exercises::open_with_code(host, test.exercise, Some(test.code.to_string())),
-            None => host.dispatch(Action::Open(Box::new((*test.scenario).clone()), None)),
+            None => host.perform(Open::Scenario(Box::new((*test.scenario).clone()), None)),
         }
     } else if !dom::has_open_dialog() {
         play_failure(host, &test);
@@ -199,7 +199,7 @@ fn play_failure(host: &Host, test: &CodeTest) {
         host.show_watch_view();
     }
     // Unlike `Play`, this leaves time to read the first sentence.
-    host.dispatch(Action::Replay);
+    host.perform(Playback::Replay);
     let opened = host.read(|session| Rc::downgrade(session.opened()));
     host.shared_state::<TestingState>().opened_failure.replace(Some((opened, Rc::clone(&test.scenario))));
     dom::focus_soon("go-on".to_owned());

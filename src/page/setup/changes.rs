@@ -8,7 +8,7 @@ use crate::words::{self, localize};
 use quorate::model::{NodeId, Time};
 use quorate::quorum::{Rule, WEIGHT_MAX};
 use quorate::scenario::CHANGES_MAX;
-use quorate::session::{Action, Edit};
+use quorate::session::SetupEdit;
 use quorate::sim::{PlannedReconfiguration, ReconfigurationMethod};
 use yew::prelude::*;
 
@@ -24,7 +24,7 @@ pub(super) fn RuleChangesSection(props: &SetupSectionProps) -> Html {
         Callback::from(move |_: MouseEvent| {
             let at = host.read(|session| session.frame().at);
             let change = PlannedReconfiguration { at, by, rule: last.clone() };
-            host.dispatch(Action::Edit(Edit::AddChange(change), None));
+            host.perform(SetupEdit::AddChange(change));
         })
     };
     let full = count >= CHANGES_MAX;
@@ -65,9 +65,7 @@ fn RuleChangeForm(props: &RuleChangeFormProps) -> Html {
     let Some(change) = scenario.changes.get(place) else { return html! { <div /> } };
     let set = {
         let host = host.clone();
-        move |change: PlannedReconfiguration| {
-            host.dispatch(Action::Edit(Edit::SetChange(place, change), None))
-        }
+        move |change: PlannedReconfiguration| host.perform(SetupEdit::SetChange(place, change))
     };
     let at = {
         let (set, change) = (set.clone(), change.clone());
@@ -110,7 +108,7 @@ fn RuleChangeForm(props: &RuleChangeFormProps) -> Html {
     };
     let remove = {
         let host = host.clone();
-        Callback::from(move |_: MouseEvent| host.dispatch(Action::Edit(Edit::RemoveChange(place), None)))
+        Callback::from(move |_: MouseEvent| host.perform(SetupEdit::RemoveChange(place)))
     };
     let ways: Vec<AttrValue> =
         [words::BY_HAND_NOW, words::THROUGH_LOG].map(|word| word.get(lang).into()).to_vec();

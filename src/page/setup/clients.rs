@@ -6,7 +6,7 @@ use crate::controls::{NumberBox, Picker, RangeSlider, SegmentedControl, Slider, 
 use crate::words::{self, localize};
 use quorate::model::{NodeId, Span, SpanRange, Text, Time};
 use quorate::scenario::CLIENTS_MAX;
-use quorate::session::{Action, Edit};
+use quorate::session::{Command, SetupEdit};
 use quorate::sim::{ClientPlan, Pace, WorkloadKind};
 use yew::prelude::*;
 
@@ -22,7 +22,7 @@ pub(super) fn ClientsSection(props: &SetupSectionProps) -> Html {
         Callback::from(move |_: MouseEvent| {
             let mut plans = plans.clone();
             plans.push(plans.last().cloned().unwrap_or_default());
-            host.dispatch(Action::Edit(Edit::Clients(plans), None));
+            host.perform(SetupEdit::Clients(plans));
         })
     };
     let count = plans.len().to_string();
@@ -275,7 +275,7 @@ impl ClientEditor {
         let mut plans = self.props.scenario.0.clients.clone();
         if let Some(plan) = plans.get_mut(self.client_index) {
             change(plan);
-            self.props.host.dispatch(Action::Edit(Edit::Clients(plans), gesture));
+            self.props.host.perform(Command::edit(SetupEdit::Clients(plans), gesture));
         }
     }
 
@@ -283,7 +283,7 @@ impl ClientEditor {
         let mut plans = self.props.scenario.0.clients.clone();
         if self.client_index < plans.len() {
             plans.remove(self.client_index);
-            self.props.host.dispatch(Action::Edit(Edit::Clients(plans), None));
+            self.props.host.perform(SetupEdit::Clients(plans));
         }
     }
 }

@@ -3,7 +3,7 @@
 use super::{DelayEditor, SetupSectionProps, render_collapsible, render_setting_row};
 use crate::controls::{Slider, SliderScale, Toggle};
 use crate::words;
-use quorate::session::{Action, Edit};
+use quorate::session::{Command, SetupEdit};
 use quorate::sim::{Delay, Network as Links};
 use yew::prelude::*;
 
@@ -17,7 +17,7 @@ pub(super) fn NetworkSection(props: &SetupSectionProps) -> Html {
     let edit = |change: fn(Links, u64) -> Links| {
         let (host, links) = (props.host.clone(), links.clone());
         Callback::from(move |(value, gesture): (u64, u32)| {
-            host.dispatch(Action::Edit(Edit::Network(change(links.clone(), value)), Some(gesture)));
+            host.perform(Command::edit(SetupEdit::Network(change(links.clone(), value)), Some(gesture)));
         })
     };
     let share = |name: quorate::model::Text, ppm: u32, change: fn(Links, u64) -> Links| {
@@ -42,17 +42,17 @@ pub(super) fn NetworkSection(props: &SetupSectionProps) -> Html {
         let (host, links) = (props.host.clone(), links.clone());
         Callback::from(move |(delay, gesture): (Delay, Option<u32>)| {
             let links = Links { delay, ..links.clone() };
-            host.dispatch(Action::Edit(Edit::Network(links), gesture));
+            host.perform(Command::edit(SetupEdit::Network(links), gesture));
         })
     };
     let set_disk = {
         let host = props.host.clone();
-        Callback::from(move |(delay, gesture)| host.dispatch(Action::Edit(Edit::Disk(delay), gesture)))
+        Callback::from(move |(delay, gesture)| host.perform(Command::edit(SetupEdit::Disk(delay), gesture)))
     };
     let set_fifo = {
         let (host, links) = (props.host.clone(), links.clone());
         Callback::from(move |fifo| {
-            host.dispatch(Action::Edit(Edit::Network(Links { fifo, ..links.clone() }), None));
+            host.perform(SetupEdit::Network(Links { fifo, ..links.clone() }));
         })
     };
     let body = html! {

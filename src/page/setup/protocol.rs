@@ -6,7 +6,7 @@ use crate::script::{self, words::OWN_NODE};
 use crate::words::{self, compare as texts};
 use quorate::catalogue::PROTOCOLS;
 use quorate::model::NODES_MAX;
-use quorate::session::{Action, Edit, Side};
+use quorate::session::{Playback, SetupEdit, Side};
 use yew::prelude::*;
 
 #[component]
@@ -18,7 +18,7 @@ pub(super) fn ProtocolSection(props: &SetupSectionProps) -> Html {
         let host = host.clone();
         Callback::from(move |place: usize| {
             if let Some(entry) = PROTOCOLS.get(place) {
-                host.dispatch(Action::Edit(Edit::Protocol(entry), None));
+                host.perform(SetupEdit::Protocol(entry));
             } else {
                 script::switch_to_user_code(&host);
             }
@@ -28,7 +28,7 @@ pub(super) fn ProtocolSection(props: &SetupSectionProps) -> Html {
         let host = host.clone();
         Callback::from(move |count: Option<f64>| {
             if let Some(count) = count {
-                host.dispatch(Action::Edit(Edit::Nodes(count as usize), None));
+                host.perform(SetupEdit::Nodes(count as usize));
             }
         })
     };
@@ -61,11 +61,11 @@ pub(super) fn ProtocolSection(props: &SetupSectionProps) -> Html {
         let host = host.clone();
         Callback::from(move |place: usize| {
             if place == 1 {
-                host.dispatch(Action::Edit(Edit::Fork, None));
-                return host.dispatch(Action::Look(Side::Second));
+                host.perform(SetupEdit::Fork);
+                return host.perform(Playback::Look(Side::Second));
             }
             let entry = place.checked_sub(2).and_then(|place| PROTOCOLS.get(place));
-            host.dispatch(Action::Edit(Edit::Beside(entry), None));
+            host.perform(SetupEdit::Beside(entry));
         })
     };
     let title = match (beside, looked_at) {

@@ -10,7 +10,7 @@ use quorate::history::BadHistory;
 use quorate::history::recording::Reader;
 use quorate::model::{Key, Lang, NodeId, Text, Value};
 use quorate::scenario::Scenario;
-use quorate::session::Action;
+use quorate::session::{History, Open, Playback};
 use quorate::sim::Fault;
 
 use quorate::wording;
@@ -47,7 +47,7 @@ pub(crate) async fn open(host: Host, file: web_sys::File) {
     let read = read(&file, lang).await;
     match read {
         Ok(scenario) if host.read(|session| Rc::ptr_eq(session.opened(), &before)) => {
-            host.dispatch(Action::Open(Box::new(scenario), None));
+            host.perform(Open::Scenario(Box::new(scenario), None));
             host.show_diagram();
         }
         Ok(_) => host.notify(localize(texts::RECORDING_LATE, lang, &[("file", &file.name())])),
@@ -80,7 +80,7 @@ pub(crate) fn RecordingInfo(props: &SetupSectionProps) -> Html {
         return Html::default();
     };
     let close = Callback::from(move |_: MouseEvent| {
-        host.dispatch(Action::Undo);
+        host.perform(History::Undo);
         dom::focus_soon("timeline".to_owned());
     });
     let nodes = NodeId::all(legend.nodes.len())
@@ -126,7 +126,7 @@ pub(crate) fn RecordedFaultList(props: &PanelProps) -> Html {
     let (scenario, lang) = (props.host.read(|session| Rc::clone(session.scenario())), props.lang);
     let item = |fault: &Fault| {
         let (host, at) = (props.host.clone(), fault.from);
-        let onclick = Callback::from(move |_: MouseEvent| host.dispatch(Action::Seek(at)));
+        let onclick = Callback::from(move |_: MouseEvent| host.perform(Playback::Seek(at)));
         let name = props.host.apply_names(&wording::fault::title_with_times(
             fault,
             scenario.weights.len(),

@@ -7,7 +7,7 @@ use crate::platform::dom;
 use crate::words;
 use quorate::model::Span;
 use quorate::scenario::DURATION_MAX;
-use quorate::session::{Action, Edit};
+use quorate::session::{Command, SetupEdit};
 use yew::prelude::*;
 
 /// The greatest seed that a number input represents exactly.
@@ -21,24 +21,24 @@ pub(super) fn RunSection(props: &SetupSectionProps) -> Html {
     let slide = {
         let host = props.host.clone();
         Callback::from(move |(us, gesture): (u64, u32)| {
-            host.dispatch(Action::Edit(Edit::Duration(Span(us)), Some(gesture)));
+            host.perform(Command::edit(SetupEdit::Duration(Span(us)), Some(gesture)));
         })
     };
     let set_seed = {
         let host = props.host.clone();
         Callback::from(move |seed: Option<f64>| {
             if let Some(seed) = seed {
-                host.dispatch(Action::Edit(Edit::Seed(seed as u64), None));
+                host.perform(SetupEdit::Seed(seed as u64));
             }
         })
     };
     let reroll = {
         let host = props.host.clone();
-        Callback::from(move |_: MouseEvent| host.dispatch(Action::Edit(Edit::Seed(dom::random_seed()), None)))
+        Callback::from(move |_: MouseEvent| host.perform(SetupEdit::Seed(dom::random_seed())))
     };
     let by_hand = {
         let host = props.host.clone();
-        Callback::from(move |on: bool| host.dispatch(Action::Edit(Edit::TimersByHand(on), None)))
+        Callback::from(move |on: bool| host.perform(SetupEdit::TimersByHand(on)))
     };
     let length = scenario.duration.0;
     let text = words::format_span(length);

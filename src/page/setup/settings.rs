@@ -5,7 +5,7 @@ use crate::controls::{LinkMatrix, Picker, RangeSlider, Slider, SliderScale, Togg
 use crate::words::{self, localize};
 use quorate::model::{Setting, SettingGroup, SettingKind, SettingValue, Span, SpanRange};
 use quorate::scenario::Parameter;
-use quorate::session::{Action, Edit};
+use quorate::session::{Command, SetupEdit};
 use yew::prelude::*;
 
 #[component]
@@ -64,8 +64,8 @@ pub(super) fn render_control(props: &SetupSectionProps, setting: &'static Settin
         (SettingKind::Range { least, most, .. }, SettingValue::Range(now)) => {
             let slide = Callback::from(move |((low, high), gesture)| {
                 let range = SpanRange { least: Span(low), most: Span(high) };
-                host.dispatch(Action::Edit(
-                    Edit::Setting(setting.id, SettingValue::Range(range)),
+                host.perform(Command::edit(
+                    SetupEdit::Setting(setting.id, SettingValue::Range(range)),
                     Some(gesture),
                 ));
             });
@@ -106,7 +106,7 @@ pub(super) fn render_control(props: &SetupSectionProps, setting: &'static Settin
         }
         (SettingKind::Links, SettingValue::Links(links)) => {
             let on_draw = Callback::from(move |links| {
-                host.dispatch(Action::Edit(Edit::Setting(setting.id, SettingValue::Links(links)), None))
+                host.perform(SetupEdit::Setting(setting.id, SettingValue::Links(links)))
             });
             let nodes = props.scenario.0.weights.len();
             let matrix = html! { <LinkMatrix host={props.host.clone()} label={name} {nodes} {links} {lang} {on_draw} /> };
@@ -141,7 +141,7 @@ pub(super) fn FlawsSection(props: &SetupSectionProps) -> Html {
     };
     let flaw = |flaw: &'static quorate::model::Flaw| {
         let host = props.host.clone();
-        let switch = Callback::from(move |on| host.dispatch(Action::Edit(Edit::Flaw(flaw.id, on), None)));
+        let switch = Callback::from(move |on| host.perform(SetupEdit::Flaw(flaw.id, on)));
         html! {
             <div key={flaw.id} class="setting">
                 <Toggle

@@ -11,7 +11,7 @@ use quorate::draw::round;
 use quorate::model::{Lang, NodeId, NodeSet, Text};
 use quorate::quorum::WellKnownSystem;
 use quorate::scenario::{Quorums, Scenario, to_json};
-use quorate::session::{Action, Edit};
+use quorate::session::SetupEdit;
 use quorate::sim::Network;
 use quorate::task::{self, QuorumSystemCost, QuorumSystemsRequest, TaskReport, TaskRequest};
 use std::rc::Rc;
@@ -138,7 +138,7 @@ fn select_system_callback(host: &Host, all: &[Option<WellKnownSystem>]) -> Callb
     let (host, all) = (host.clone(), all.to_vec());
     Callback::from(move |index: usize| {
         if let Some(system) = all.get(index).cloned() {
-            host.dispatch(Action::Edit(Edit::Quorums(system.map(Quorums::System)), None));
+            host.perform(SetupEdit::Quorums(system.map(Quorums::System)));
         }
     })
 }
@@ -283,7 +283,7 @@ fn CustomRulesEditor(props: &SetupSectionProps) -> Html {
             Callback::from(move |text: String| match Quorums::with_rule(&shown.0, index, &text) {
                 Ok(quorums) => {
                     rule_error.set(None);
-                    host.dispatch(Action::Edit(Edit::Quorums(quorums), None));
+                    host.perform(SetupEdit::Quorums(quorums));
                 }
                 Err(error) => rule_error.set(Some(error.sentence(lang))),
             });

@@ -11,7 +11,7 @@ use crate::words::{self, localize};
 use quorate::model::{Lang, NodeId};
 use quorate::quorum::{self, Rule, WEIGHT_MAX};
 use quorate::scenario::{Parameter, Scenario};
-use quorate::session::Intent;
+use quorate::session::VotesEdit;
 use yew::prelude::*;
 
 #[component]
@@ -56,7 +56,7 @@ fn WeightsForm(props: &SetupSectionProps) -> Html {
     };
     let majorities = {
         let host = host.clone();
-        Callback::from(move |_: MouseEvent| host.perform(Intent::Unpin))
+        Callback::from(move |_: MouseEvent| host.perform(VotesEdit::ResetThresholds))
     };
     let phase_row = |(phase, word): (usize, &quorate::model::PhaseSpec)| {
         let (total, threshold) = (rule.total().0, rule.threshold(phase).0);

@@ -26,7 +26,7 @@ use listeners::add_window_listeners;
 use player::loaded_player;
 use quorate::model::{Lang, Text};
 use quorate::scenario::Scenario;
-use quorate::session::{Action, Selection, Session, Side, Speed};
+use quorate::session::{Playback, Selection, Session, Side, Speed};
 use std::cell::Cell;
 use std::rc::{Rc, Weak};
 use toasts::Toasts;
@@ -229,8 +229,8 @@ impl App {
             self.host.notify(words::lesson::RECORD_FIRST.get(self.host.lang()));
         }
         if mode != PageMode::Details {
-            self.host.dispatch(Action::SetSpeed(Speed::Auto));
-            self.host.dispatch(Action::Look(Side::First));
+            self.host.perform(Playback::SetSpeed(Speed::Auto));
+            self.host.perform(Playback::Look(Side::First));
         }
         // Embeds are excluded, because a live run never ends and the clicker would not reach the next slide.
         self.host.set_presentation_mode(mode == PageMode::Present && !self.url_options.is_embedded);
@@ -411,7 +411,7 @@ impl Component for App {
                 if let Some(player) = rest::full_page_functions().and(loaded_player()) {
                     // The initial run was computed without the property checks.
                     if !self.host.is_editing_code_loaded() {
-                        self.host.dispatch(Action::Check);
+                        self.host.perform(Playback::Check);
                     }
                     self.host.register_lazy_functions(player.panel_functions);
                     // From now on the address is updated.

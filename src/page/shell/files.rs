@@ -7,7 +7,7 @@ use crate::words::{self, localize};
 use quorate::class::is_class_list;
 use quorate::history::recording::is_recording;
 use quorate::scenario::{DOCUMENT_MAX, InputError, from_json_with_any_state, too_large};
-use quorate::session::Action;
+use quorate::session::Open;
 use quorate::survive::is_cluster;
 use quorate::task::is_history;
 use wasm_bindgen::JsCast;
@@ -65,7 +65,7 @@ async fn open_file(host: &Host, file: &web_sys::File) -> Result<(), String> {
         class::open_class_list(host, name, decoded);
     } else if bytes <= DOCUMENT_MAX || bytes <= CLUSTER_FILE_MAX && is_cluster(head) {
         match from_json_with_any_state(text) {
-            Ok(scenario) => host.dispatch(Action::Open(Box::new(scenario), None)),
+            Ok(scenario) => host.perform(Open::Scenario(Box::new(scenario), None)),
             Err(_) if is_cluster(text) => drop(crate::survive::import(host, text)),
             Err(_) if is_history(text) => host.check_history_file(files::utf8_file(&name, text)),
             Err(error) => return Err(not_opened(error)),

@@ -8,7 +8,9 @@ use crate::watch::{PresenterOverlay, submit_answer};
 use crate::words;
 use quorate::model::{Lang, Text, Time};
 use quorate::scenario::Scenario;
-use quorate::session::{Action, Edit, Intent, LiveIntent, Selection, Session, Speed, StateEditorAction};
+use quorate::session::{
+    Command, FaultEdit, History, Lesson, Open, Playback, Selection, Session, Speed, StateEdit,
+};
 use std::cell::RefCell;
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
@@ -102,47 +104,47 @@ pub(crate) fn on_key_down(
         "PageUp" | "ArrowLeft" if mode == PageMode::Present && !target_uses_arrows => {
             rewind_presentation(host)
         }
-        "PageDown" if is_narrated => dispatch_action(host, Action::Tell(1)),
-        "PageUp" if is_narrated => dispatch_action(host, Action::Tell(-1)),
+        "PageDown" if is_narrated => perform(host, Playback::Tell(1)),
+        "PageUp" if is_narrated => perform(host, Playback::Tell(-1)),
         "." | "b" if mode == PageMode::Present => KeyOutcome::ToggleOverlay(PresenterOverlay::BlackScreen),
         "q" if mode == PageMode::Present => KeyOutcome::ToggleOverlay(PresenterOverlay::QrCode),
         "f" if mode == PageMode::Present => {
             dom::toggle_full_screen();
             KeyOutcome::Handled
         }
-        "ArrowRight" if is_narrated && !target_uses_arrows => dispatch_action(host, Action::Tell(1)),
-        "ArrowLeft" if is_narrated && !target_uses_arrows => dispatch_action(host, Action::Tell(-1)),
+        "ArrowRight" if is_narrated && !target_uses_arrows => perform(host, Playback::Tell(1)),
+        "ArrowLeft" if is_narrated && !target_uses_arrows => perform(host, Playback::Tell(-1)),
         "+" | "=" if is_narrated => scale_reading_time(host, 0.8),
         "-" | "_" if is_narrated => scale_reading_time(host, 1.25),
-        " " if !target_uses_space => dispatch_action(host, Action::Toggle),
-        "ArrowRight" if !target_uses_arrows => dispatch_action(host, Action::Step(1)),
-        "ArrowLeft" if !target_uses_arrows => dispatch_action(host, Action::Step(-1)),
-        "n" => dispatch_action(host, Action::Jump(1)),
-        "p" => dispatch_action(host, Action::Jump(-1)),
-        "Home" if !target_uses_arrows => dispatch_action(host, Action::Seek(Time(0))),
+        " " if !target_uses_space => perform(host, Playback::Toggle),
+        "ArrowRight" if !target_uses_arrows => perform(host, Playback::Step(1)),
+        "ArrowLeft" if !target_uses_arrows => perform(host, Playback::Step(-1)),
+        "n" => perform(host, Playback::Jump(1)),
+        "p" => perform(host, Playback::Jump(-1)),
+        "Home" if !target_uses_arrows => perform(host, Playback::Seek(Time(0))),
         "End" if !target_uses_arrows => {
             let end = host.read(Session::seekable_end);
-            dispatch_action(host, Action::Seek(end))
+            perform(host, Playback::Seek(end))
         }
         "l" if mode == PageMode::Details => KeyOutcome::OpenLessonEditor,
         // In full screen, the browser does not pass Escape to the page.
-        "l" | "L" if is_detour => dispatch_action(host, Action::Revert),
+        "l" | "L" if is_detour => perform(host, History::Revert),
         "Escape"
             if is_detour
                 && veil == PresenterOverlay::None
                 && !dom::has_element(".pic-popover, dfn:is(:hover, :focus)") =>
         {
-            dispatch_action(host, Action::Revert)
+            perform(host, History::Revert)
         }
-        "c" => edit_selected_node(host, Edit::Crash),
-        "r" => edit_selected_node(host, Edit::Recover),
+        "c" => edit_selected_node(host, FaultEdit::crash),
+        "r" => edit_selected_node(host, FaultEdit::Recover),
         "+" | "=" => scale_playback_speed(host, 1.6),
         "-" | "_" => scale_playback_speed(host, 1.0 / 1.6),
         "Escape" if mode == PageMode::Present => {
-            host.dispatch(Action::Select(Selection::Nothing));
+            host.perform(Playback::Select(Selection::Nothing));
             KeyOutcome::ToggleOverlay(PresenterOverlay::None)
         }
-        "Escape" => dispatch_action(host, Action::Select(Selection::Nothing)),
+        "Escape" => perform(host, Playback::Select(Selection::Nothing)),
         "?" => KeyOutcome::ShowHelp,
         _ => KeyOutcome::Ignored,
     }
@@ -151,8 +153,8 @@ pub(crate) fn on_key_down(
 /// Undoes or redoes an edit if `key`, pressed with Ctrl or Command, is a shortcut for that.
 fn handle_undo_shortcut(host: &Host, key: &str, event: &KeyboardEvent) -> KeyOutcome {
     match (key.to_ascii_lowercase().as_str(), event.shift_key()) {
-        ("z", false) => dispatch_action(host, Action::Undo),
-        ("z", true) | ("y", false) => dispatch_action(host, Action::Redo),
+        ("z", false) => perform(host, History::Undo),
+        ("z", true) | ("y", false) => perform(host, History::Redo),
         _ => KeyOutcome::Ignored,
     }
 }
@@ -161,19 +163,15 @@ fn handle_undo_shortcut(host: &Host, key: &str, event: &KeyboardEvent) -> KeyOut
 fn advance_presentation(host: &Host) -> KeyOutcome {
     if host.read(Session::is_state_editor_shown) {
         let is_hidden = host.read(Session::hides_state_analysis);
-        host.perform(Intent::EditStartingState(if is_hidden {
-            StateEditorAction::RevealAnswers(true)
-        } else {
-            StateEditorAction::Close
-        }));
+        host.perform(if is_hidden { StateEdit::RevealAnswers(true) } else { StateEdit::Close });
         return KeyOutcome::Handled;
     }
     if host.read(|session| session.is_live() && session.is_presented()) {
-        host.perform(Intent::Live(LiveIntent::NextStep));
+        host.perform(Lesson::NextStep);
         return KeyOutcome::Handled;
     }
     // The selection belongs to the previous sentence.
-    host.dispatch(Action::Select(Selection::Nothing));
+    host.perform(Playback::Select(Selection::Nothing));
     let goal = host.read(|session| session.trial().map(|(_, trial)| trial.is_last));
     let is_paused = !host.read(|session| session.playback().playing);
     match goal.filter(|_| is_paused) {
@@ -183,8 +181,8 @@ fn advance_presentation(host: &Host) -> KeyOutcome {
             }
         }
         Some(false) => {
-            host.dispatch(Action::LeaveGoal);
-            host.dispatch(Action::Tell(1));
+            host.perform(Lesson::LeaveGoal);
+            host.perform(Playback::Tell(1));
         }
         None => {
             let next = host.read(|session| {
@@ -196,7 +194,7 @@ fn advance_presentation(host: &Host) -> KeyOutcome {
             });
             match next {
                 Some(next) => open_next_lesson(host, next),
-                None => host.dispatch(Action::Tell(1)),
+                None => host.perform(Playback::Tell(1)),
             }
         }
     }
@@ -210,20 +208,20 @@ struct PresentedLessons(RefCell<Vec<Rc<Scenario>>>);
 fn open_next_lesson(host: &Host, next: Scenario) {
     let lesson = host.read(|session| Rc::clone(session.origin()));
     host.shared_state::<PresentedLessons>().0.borrow_mut().push(lesson);
-    host.dispatch(Action::Open(Box::new(next), None));
+    host.perform(Open::Scenario(Box::new(next), None));
 }
 
 /// Goes back one step. From the first step, returns to the last step of the lesson that led to this one.
 fn rewind_presentation(host: &Host) -> KeyOutcome {
     if host.read(Session::is_state_editor_shown) {
-        host.perform(Intent::EditStartingState(StateEditorAction::RevealAnswers(false)));
+        host.perform(StateEdit::RevealAnswers(false));
         return KeyOutcome::Handled;
     }
     if host.read(|session| session.is_live() && session.is_presented()) {
-        host.perform(Intent::Live(LiveIntent::PreviousStep));
+        host.perform(Lesson::PreviousStep);
         return KeyOutcome::Handled;
     }
-    host.dispatch(Action::Select(Selection::Nothing));
+    host.perform(Playback::Select(Selection::Nothing));
     let previous = host.read(|session| {
         let is_at_start =
             session.goal().unwrap_or(session.narration_step_index()) == 0 && !session.is_edited();
@@ -231,20 +229,20 @@ fn rewind_presentation(host: &Host) -> KeyOutcome {
             is_at_start && lesson.leads_to().is_some_and(|next| next.title == session.opened().title)
         })
     });
-    let Some(previous) = previous else { return dispatch_action(host, Action::Tell(-1)) };
-    host.dispatch(Action::Open(Box::new(Scenario::clone(&previous)), None));
-    host.perform(Intent::SeekToLastStoryStep);
+    let Some(previous) = previous else { return perform(host, Playback::Tell(-1)) };
+    host.perform(Open::Scenario(Box::new(Scenario::clone(&previous)), None));
+    host.perform(Lesson::SeekToLastStoryStep);
     KeyOutcome::Handled
 }
 
-fn dispatch_action(host: &Host, action: Action) -> KeyOutcome {
-    host.dispatch(action);
+fn perform(host: &Host, command: impl Into<Command>) -> KeyOutcome {
+    host.perform(command);
     KeyOutcome::Handled
 }
 
-fn edit_selected_node(host: &Host, edit: fn(quorate::model::NodeId) -> Edit) -> KeyOutcome {
+fn edit_selected_node(host: &Host, edit: fn(quorate::model::NodeId) -> FaultEdit) -> KeyOutcome {
     match host.read(|session| session.selection()) {
-        Selection::Node(node) => dispatch_action(host, Action::Edit(edit(node), None)),
+        Selection::Node(node) => perform(host, edit(node)),
         Selection::Nothing
         | Selection::Message(_)
         | Selection::Fault(_)
@@ -263,7 +261,7 @@ fn scale_reading_time(host: &Host, factor: f64) -> KeyOutcome {
 
 fn scale_playback_speed(host: &Host, factor: f64) -> KeyOutcome {
     let ratio = host.read(|session| session.playback().ratio) * factor;
-    dispatch_action(host, Action::SetSpeed(Speed::Ratio(ratio.clamp(Speed::LEAST, Speed::MOST))))
+    perform(host, Playback::SetSpeed(Speed::Ratio(ratio.clamp(Speed::LEAST, Speed::MOST))))
 }
 
 /// Key names and a description of their action.

@@ -14,7 +14,7 @@ use quorate::model::{Lang, Text, Time};
 use quorate::scenario::{
     InputError, Scenario, from_link_with_any_state, is_live_link, link_has_original, original_from_link, read,
 };
-use quorate::session::{Action, Session, SessionLoader};
+use quorate::session::{Lesson, Open, Playback, Session, SessionLoader};
 
 /// A scenario and its initial playhead position.
 pub(crate) type ScenarioAtTime = (Scenario, Option<Time>);
@@ -76,7 +76,7 @@ fn start_session((scenario, at): ScenarioAtTime, is_live: bool) -> Session {
 /// Starts a live run that has just been opened, unless its state is being set or reduced motion is preferred.
 pub(crate) fn play_if_live(session: &mut Session) {
     if session.is_live() && !session.is_state_editor_shown() && !dom::prefers_reduced_motion() {
-        session.try_playback_action(Action::Play);
+        session.perform_playback(Playback::Play);
     }
 }
 
@@ -129,10 +129,10 @@ pub(crate) fn original_error_message(lang: Lang) -> Option<String> {
     Some(localize(words::ORIGINAL_NOT_OPENED, lang, &[("why", &error.sentence(lang))]))
 }
 
-/// Returns the action that resumes the goal attempt or solution recording named in a URL fragment.
-pub(crate) fn resume_goal_action(fragment: &str) -> Option<Action> {
+/// Returns the command that resumes the goal attempt or solution recording named in a URL fragment.
+pub(crate) fn resume_goal_action(fragment: &str) -> Option<Lesson> {
     let story_step = |name| fragment_field(fragment, name).filter(|_| !is_live_link(fragment))?.parse().ok();
-    story_step("goal").map(Action::Try).or_else(|| story_step("record").map(Action::RecordOn))
+    story_step("goal").map(Lesson::Try).or_else(|| story_step("record").map(Lesson::RecordOn))
 }
 
 /// Returns whether a scenario or its original needs the JavaScript interpreter and it has not loaded yet.
@@ -172,11 +172,13 @@ pub(crate) async fn open_initial_session(
             script::load_script_support().await?;
         }
         let mut session = start_session(found, is_live_link(link));
-        original
-            .map(Action::MadeFrom)
-            .into_iter()
-            .chain(resume_goal_action(link))
-            .for_each(|action| session.apply(action));
+        // Neither of these commands is an edit, so they are never rejected.
+        if let Some(original) = original {
+            _ = session.perform(Open::MadeFrom(original).into());
+        }
+        if let Some(task) = resume_goal_action(link) {
+            _ = session.perform(task.into());
+        }
         Ok(InitialSession { error_message, ..InitialSession::new(session, is_from_url) })
     };
     let mut error_message = None;

@@ -8,7 +8,7 @@ use crate::host::{DialogKind, PanelProps};
 use crate::inspector::VerdictButton;
 use crate::words::{self, localize};
 use quorate::model::{Lang, Text};
-use quorate::session::{Action, Session};
+use quorate::session::{History, Session};
 use yew::prelude::*;
 
 pub(super) fn render_status(panel: &PanelProps, searches: &Searches) -> Html {
@@ -17,13 +17,10 @@ pub(super) fn render_status(panel: &PanelProps, searches: &Searches) -> Html {
         let host = host.clone();
         move |kind| host.show_dialog(DialogKind::Search(kind))
     };
-    let act = |action: Action| {
-        let host = host.clone();
-        move |_| host.dispatch(action.clone())
-    };
-    let small = |which: Icon, name: Text, action: Action, is_enabled: bool| {
+    let act = |command: History| host.perform_on_click(command.into());
+    let small = |which: Icon, name: Text, command: History, is_enabled: bool| {
         let name = name.get(lang);
-        html! { <button class="btn quiet icon-only not-phone" type="button" disabled={!is_enabled} aria-label={name} title={name} onclick={act(action)}>{ icon(which) }</button> }
+        html! { <button class="btn quiet icon-only not-phone" type="button" disabled={!is_enabled} aria-label={name} title={name} onclick={act(command)}>{ icon(which) }</button> }
     };
     let (is_edited, (undo, redo)) = host.read(|session| (session.is_edited(), session.can_undo_redo()));
     html! {
@@ -32,11 +29,11 @@ pub(super) fn render_status(panel: &PanelProps, searches: &Searches) -> Html {
             if !host.is_narrated() {
                 <span class="computing-slot" role="status">{ host.read(|session| render_progress(session, lang)) }</span>
                 <span class="not-phone">if is_edited {
-                    <button class="pill edited" type="button" title={words::EDITED_HELP.get(lang)} onclick={act(Action::Revert)}>{ words::EDITED.get(lang) }</button>
+                    <button class="pill edited" type="button" title={words::EDITED_HELP.get(lang)} onclick={act(History::Revert)}>{ words::EDITED.get(lang) }</button>
                 }</span>
                 <span class="checks-slot"><VerdictButton ..panel.clone() /></span>
-                { small(Icon::Undo, words::UNDO, Action::Undo, undo) }
-                <span class="redo not-phone">{ small(Icon::Redo, words::REDO, Action::Redo, redo) }</span>
+                { small(Icon::Undo, words::UNDO, History::Undo, undo) }
+                <span class="redo not-phone">{ small(Icon::Redo, words::REDO, History::Redo, redo) }</span>
             }
         </>
     }

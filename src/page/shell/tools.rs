@@ -6,7 +6,7 @@ use crate::host::searches::SearchKind;
 use crate::host::{DialogKind, Host, Theme};
 use crate::words;
 use quorate::model::{Lang, Text};
-use quorate::session::Action;
+use quorate::session::History;
 use yew::prelude::*;
 
 #[derive(Clone, PartialEq, Properties)]
@@ -36,10 +36,10 @@ pub(super) fn ToolsMenu(props: &ToolsMenuProps) -> Html {
             .then(|| item(name, host.show_dialog_on_click(shown)))
     };
     let back =
-        [(words::UNDO, Action::Undo), (words::REDO, Action::Redo), (words::EDITED_HELP, Action::Revert)];
+        [(words::UNDO, History::Undo), (words::REDO, History::Redo), (words::EDITED_HELP, History::Revert)];
     let back = back.into_iter().zip(props.can_go_back).filter(|(_, can)| *can).map(|((name, action), _)| {
         let host = host.clone();
-        item(name, Callback::from(move |_| host.dispatch(action.clone())))
+        item(name, Callback::from(move |_| host.perform(action)))
     });
     let (colours, next) = match props.theme {
         Theme::Auto => (words::THEME_AUTO, Theme::Light),

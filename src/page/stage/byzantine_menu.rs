@@ -1,6 +1,5 @@
 //! The menu items that make a node Byzantine or falsify a Byzantine node's message. This module is loaded lazily.
 
-use super::sites::edit_topology;
 use crate::canvas::words;
 use crate::host::Host;
 use crate::words::{localize, round_name};
@@ -80,7 +79,7 @@ fn render_buttons(host: &Host, offers: Vec<(String, TopologyEdit)>, close: &Call
         let (host, close) = (host.clone(), close.clone());
         let onclick = Callback::from(move |_| {
             close.emit(());
-            edit_topology(&host, &change);
+            host.perform(change.clone());
         });
         html! { <button class="btn" type="button" {onclick}>{ text }</button> }
     };

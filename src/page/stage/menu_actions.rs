@@ -5,7 +5,7 @@ use crate::canvas::words;
 use crate::host::{Host, TopologyGesture};
 use crate::words::{format_span, localize};
 use quorate::model::{FOLLOW_TIMER_NAME, Key, Lang, NodeId, NodeSet, PROMOTE_TIMER_NAME, Span, Text, Time};
-use quorate::session::{Action, DisplayedRun, Edit, Intent, LiveIntent, MessageAction, Session};
+use quorate::session::{DisplayedRun, Edit, FaultEdit, ManualEdit, MessageAction, Session};
 use quorate::sim::{Delay, Fault, FaultKind, Health, InFlightMessage, ManualAction, MessageName, NodeFrame};
 
 /// The additional delay of a link that is slowed down.
@@ -15,27 +15,18 @@ const SLOW_LINK_EXTRA_DELAY: Span = Span::ms(100);
 pub(crate) fn change_partition(host: &Host, change: TopologyGesture) {
     match change {
         TopologyGesture::Partition(side) => {
-            apply_edits(host, host.read(|session| session.edits_to_partition(side)))
+            host.perform(Edit::Faults(host.read(|session| session.edits_to_partition(side))))
         }
-        TopologyGesture::Heal => apply_edits(host, host.read(Session::edits_to_heal_partition)),
+        TopologyGesture::Heal => host.perform(Edit::Faults(host.read(Session::edits_to_heal_partition))),
         TopologyGesture::MoveNode(node, onto) => super::sites::on_node_dropped(host, node, onto),
     }
-}
-
-/// Applies several edits as one undo step.
-pub(super) fn apply_edits(host: &Host, edits: Vec<Edit>) {
-    if host.read(Session::are_actions_live) {
-        return host.perform(Intent::Live(LiveIntent::ApplyEdits(edits)));
-    }
-    let gesture = host.new_gesture_id();
-    edits.into_iter().for_each(|edit| host.dispatch(Action::Edit(edit, Some(gesture))));
 }
 
 /// An action in a menu.
 #[derive(Clone, Debug)]
 pub(super) struct MenuAction {
     pub(super) text: String,
-    pub(super) edits: Vec<Edit>,
+    pub(super) edit: Edit,
     pub(super) is_destructive: bool,
     /// Whether the action is listed in the collapsed section for less common actions.
     pub(super) is_advanced: bool,
@@ -55,26 +46,33 @@ impl<'a> MenuBuilder<'a> {
         Self { session, displayed_run, lang, in_advanced_section: false, actions: Vec::new() }
     }
 
-    fn add_if_allowed(&mut self, field: &str, text: String, edits: Vec<Edit>, is_destructive: bool) {
-        if self.session.may_edit(field) && !edits.is_empty() {
+    fn add_if_allowed(&mut self, field: &str, text: String, edit: Edit, is_destructive: bool) {
+        if self.session.may_edit(field) {
             self.actions.push(MenuAction {
                 text,
-                edits,
+                edit,
                 is_destructive,
                 is_advanced: self.in_advanced_section,
             });
         }
     }
 
-    fn add_fault_action(&mut self, text: Text, edits: Vec<Edit>, is_destructive: bool) {
-        self.add_if_allowed("faults", text.get(self.lang).to_owned(), edits, is_destructive);
+    fn add_fault_action(&mut self, text: Text, edits: Vec<FaultEdit>, is_destructive: bool) {
+        if !edits.is_empty() {
+            self.add_if_allowed(
+                "faults",
+                text.get(self.lang).to_owned(),
+                Edit::Faults(edits),
+                is_destructive,
+            );
+        }
     }
 
-    fn add_manual_action(&mut self, text: Text, edit: Edit, is_destructive: bool) {
+    fn add_manual_action(&mut self, text: Text, edit: ManualEdit, is_destructive: bool) {
         self.add_if_allowed(
             "by_hand",
             localize(text, self.lang, &[("by", &format_span(MessageAction::BY.0))]),
-            vec![edit],
+            edit.into(),
             is_destructive,
         );
     }
@@ -87,22 +85,22 @@ impl<'a> MenuBuilder<'a> {
         });
         let running = node.timer.map(|(code, _)| code).filter(|code| !commands.contains(&Some(*code)));
         match node.health {
-            Health::Crashed => self.add_fault_action(words::RESTART, vec![Edit::Recover(id)], false),
+            Health::Crashed => self.add_fault_action(words::RESTART, vec![FaultEdit::Recover(id)], false),
             Health::Paused => {
-                self.add_fault_action(words::RESUME, vec![Edit::Recover(id)], false);
-                self.add_fault_action(words::CRASH, vec![Edit::Crash(id)], true);
+                self.add_fault_action(words::RESUME, vec![FaultEdit::Recover(id)], false);
+                self.add_fault_action(words::CRASH, vec![FaultEdit::crash(id)], true);
             }
             Health::Up => {
-                self.add_fault_action(words::CRASH, vec![Edit::Crash(id)], true);
+                self.add_fault_action(words::CRASH, vec![FaultEdit::crash(id)], true);
                 if let Some(code) = running {
-                    self.add_manual_action(words::TIME_OUT, Edit::Timeout(id, code), false);
+                    self.add_manual_action(words::TIME_OUT, ManualEdit::Timeout(id, code), false);
                 }
-                self.add_fault_action(words::PAUSE_NODE, vec![Edit::Pause(id)], true);
+                self.add_fault_action(words::PAUSE_NODE, vec![FaultEdit::pause(id)], true);
                 let pauses = |fault: &Fault| {
                     fault.kind == FaultKind::AgentPause { node: id } && fault.lasts_at(frame.at)
                 };
                 if run.faults().iter().any(pauses) {
-                    self.add_fault_action(words::RESUME_AGENT, vec![Edit::Recover(id)], false);
+                    self.add_fault_action(words::RESUME_AGENT, vec![FaultEdit::Recover(id)], false);
                 }
             }
         }
@@ -116,7 +114,7 @@ impl<'a> MenuBuilder<'a> {
             self.add_fault_action(words::REJOIN, self.session.edits_to_repair_links(only, others), false);
         } else {
             let alone = FaultKind::Partition { groups: vec![only] };
-            self.add_fault_action(words::ISOLATE, vec![Edit::Break(alone, Edit::FOR_GOOD)], true);
+            self.add_fault_action(words::ISOLATE, vec![FaultEdit::permanent(alone)], true);
             if let [one, other] = sides {
                 let own = if one.contains(id) { one } else { other };
                 self.add_fault_action(words::CROSS, self.session.edits_to_partition(own.minus(only)), false);
@@ -132,18 +130,18 @@ impl<'a> MenuBuilder<'a> {
             commands.into_iter().zip([(words::PROMOTE, !node.leads), (words::FOLLOW, is_replaced)])
         {
             if let Some(code) = code.filter(|_| is_server && is_useful) {
-                self.add_manual_action(text, Edit::Timeout(id, code), false);
+                self.add_manual_action(text, ManualEdit::Timeout(id, code), false);
             }
         }
         self.in_advanced_section = true;
         if !is_stalled {
             let stall = FaultKind::DiskStall { node: id };
-            self.add_fault_action(words::STALL_DISK, vec![Edit::Break(stall, Edit::FOR_GOOD)], true);
+            self.add_fault_action(words::STALL_DISK, vec![FaultEdit::permanent(stall)], true);
         }
         // On ordered links, messages in flight are lost in a crash anyway.
         let has_sent = !run.plan().network.fifo && frame.flights.iter().any(|flight| flight.from == id);
         if has_sent && self.session.may_edit("by_hand") {
-            self.add_fault_action(words::CRASH_UNSENT, vec![Edit::CrashUnsent(id)], true);
+            self.add_fault_action(words::CRASH_UNSENT, vec![FaultEdit::CrashUnsent(id)], true);
         }
         for (timer, code) in
             spec.timers.iter().zip(0..).filter(|(timer, code)| {
@@ -151,7 +149,7 @@ impl<'a> MenuBuilder<'a> {
             })
         {
             let text = localize(words::FIRE, self.lang, &[("timer", timer.label.get(self.lang))]);
-            self.add_if_allowed("by_hand", text, vec![Edit::Timeout(id, code)], false);
+            self.add_if_allowed("by_hand", text, ManualEdit::Timeout(id, code).into(), false);
         }
         self.add_manual_action(words::PROPOSE, self.session.edit_to_write(id, Key(0)), false);
     }
@@ -160,9 +158,9 @@ impl<'a> MenuBuilder<'a> {
     pub(super) fn add_site_actions(&mut self, nodes: NodeSet, sides: &[NodeSet]) {
         let frame = self.displayed_run.frame();
         let down = || nodes.iter().filter(|node| frame.nodes[node.index()].health != Health::Up);
-        self.add_fault_action(words::RESTART, down().map(Edit::Recover).collect(), false);
+        self.add_fault_action(words::RESTART, down().map(FaultEdit::Recover).collect(), false);
         if down().count() < nodes.len() {
-            let crash = |node| Edit::Break(FaultKind::crash(node), Edit::FOR_GOOD);
+            let crash = |node| FaultEdit::permanent(FaultKind::crash(node));
             self.add_fault_action(words::CRASH, nodes.iter().map(crash).collect(), true);
         }
         let others = NodeSet::full(frame.nodes.len()).minus(nodes);
@@ -170,19 +168,20 @@ impl<'a> MenuBuilder<'a> {
             self.add_fault_action(words::REJOIN, self.session.edits_to_repair_links(nodes, others), false);
         } else if !nodes.is_empty() && !others.is_empty() {
             let alone = FaultKind::Partition { groups: vec![nodes] };
-            self.add_fault_action(words::ISOLATE, vec![Edit::Break(alone, Edit::FOR_GOOD)], true);
+            self.add_fault_action(words::ISOLATE, vec![FaultEdit::permanent(alone)], true);
         }
     }
 
     /// Adds the actions for the link between two nodes or sites. Each end is given with its name.
     pub(super) fn add_link_actions(&mut self, one: (NodeSet, &str), other: (NodeSet, &str)) {
         let (a, b) = (one.0, other.0);
-        let cut = |from, to| Edit::Break(FaultKind::Cut { from, to }, Edit::FOR_GOOD);
+        let cut = |from, to| FaultEdit::permanent(FaultKind::Cut { from, to });
         let slow = |from, to| {
-            Edit::Break(
-                FaultKind::Slow { from, to, extra: Delay::Constant(SLOW_LINK_EXTRA_DELAY.0) },
-                Edit::FOR_GOOD,
-            )
+            FaultEdit::permanent(FaultKind::Slow {
+                from,
+                to,
+                extra: Delay::Constant(SLOW_LINK_EXTRA_DELAY.0),
+            })
         };
         self.add_fault_action(words::MEND, self.session.edits_to_repair_links(a, b), false);
         self.add_fault_action(words::CUT, vec![cut(a, b), cut(b, a)], true);
@@ -191,7 +190,7 @@ impl<'a> MenuBuilder<'a> {
         for ((a, from), (b, to)) in [(one, other), (other, one)] {
             for (text, edit) in [(words::CUT, cut(a, b)), (words::SLOW, slow(a, b))] {
                 let text = format!("{} {from} → {to}", text.get(self.lang));
-                self.add_if_allowed("faults", text, vec![edit], true);
+                self.add_if_allowed("faults", text, Edit::Faults(vec![edit]), true);
             }
         }
     }
@@ -217,7 +216,11 @@ impl<'a> MenuBuilder<'a> {
             hold,
         ];
         for (text, touch) in all {
-            self.add_manual_action(text, Edit::Touch(flight.name(), touch), touch == MessageAction::Drop);
+            self.add_manual_action(
+                text,
+                ManualEdit::Touch(flight.name(), touch),
+                touch == MessageAction::Drop,
+            );
         }
     }
 
@@ -227,17 +230,17 @@ impl<'a> MenuBuilder<'a> {
             if self.displayed_run.scenario().is_byzantine(name.from) { words::WITHHOLD } else { words::DROP };
         self.add_manual_action(
             drop,
-            Edit::Intervene(ManualAction::Drop { message: name.into(), at: sent }),
+            ManualEdit::Add(ManualAction::Drop { message: name.into(), at: sent }),
             true,
         );
         self.add_manual_action(
             words::DELAY,
-            Edit::Touch(name, MessageAction::Delay(MessageAction::BY)),
+            ManualEdit::Touch(name, MessageAction::Delay(MessageAction::BY)),
             false,
         );
         self.add_manual_action(
             words::DUPLICATE,
-            Edit::Touch(name, MessageAction::Duplicate(MessageAction::BY)),
+            ManualEdit::Touch(name, MessageAction::Duplicate(MessageAction::BY)),
             false,
         );
     }
@@ -245,6 +248,6 @@ impl<'a> MenuBuilder<'a> {
     /// Adds the menu actions that make a client write or read `key` through `node`.
     pub(super) fn add_client_actions(&mut self, node: NodeId, key: Key) {
         self.add_manual_action(words::WRITE, self.session.edit_to_write(node, key), false);
-        self.add_manual_action(words::READ, Edit::Read(node, key), false);
+        self.add_manual_action(words::READ, ManualEdit::Read(node, key), false);
     }
 }

@@ -27,7 +27,7 @@ use pointer::PointerListeners;
 use quorate::draw::{Drawing, InteractiveItem, StillSequence, TapTarget};
 use quorate::model::{Lang, NodeId, NodeSet};
 use quorate::scenario::{LocalizedText, Parameter, Scenario, View};
-use quorate::session::{Action, Selection, Session, Side};
+use quorate::session::{Command, Edit, Playback, Selection, Session, Side};
 use quorate::tell::ExplanationTopic;
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
@@ -143,7 +143,7 @@ impl DiagramHandlers {
             return;
         }
         let (host, side) = (&self.host, self.state.borrow().side);
-        host.dispatch(Action::Look(side));
+        host.perform(Playback::Look(side));
         match action {
             UserAction::StepWeight(node, more) | UserAction::Tap(TapTarget::Votes(node, more), _) => {
                 self.step_weight(node, more)
@@ -171,15 +171,14 @@ impl DiagramHandlers {
     }
 
     fn step_weight(&self, node: NodeId, more: bool) {
-        let weight = self.host.parameter_value(Parameter::Weight(node));
-        let weight = weight.filter(|_| self.host.read(|session| uses_weights(session.focused())));
+        let has_weights = self.host.read(|session| uses_weights(session.focused()));
         // A real cluster's votes are edited next to its fault-tolerance table.
         let has_table =
             self.state.borrow().is_narrated && self.host.read(|session| session.scenario().cluster.is_some());
-        let Some(weight) = weight.filter(|_| !has_table) else { return };
-        let weight = if more { weight.saturating_add(1) } else { weight.saturating_sub(1) };
-        let gesture = self.host.are_votes_live().then(|| self.gestures.current_id());
-        self.host.set_parameter(Parameter::Weight(node), weight, gesture);
+        if has_weights && !has_table {
+            let edit = Edit::Adjust(Parameter::Weight(node), if more { 1 } else { -1 });
+            self.host.perform(Command::edit(edit, Some(self.gestures.current_id())));
+        }
     }
 
     /// Opens a menu and pauses playback. A node's menu in the Details view does not pause, so that the user can
@@ -190,7 +189,7 @@ impl DiagramHandlers {
             if host.read(Session::is_live) {
                 host.set_live_suspended(true)
             } else {
-                host.dispatch(Action::Pause)
+                host.perform(Playback::Pause)
             }
         }
         let (selection, topic) = match open.target {
@@ -203,9 +202,9 @@ impl DiagramHandlers {
             | TapTarget::Step(_)
             | _ => (Selection::Nothing, None),
         };
-        host.dispatch(Action::Select(selection));
+        host.perform(Playback::Select(selection));
         match topic {
-            Some(topic) => host.dispatch(Action::Ask(topic)),
+            Some(topic) => host.perform(Command::Explain(topic)),
             None => host.load_editing_code(),
         }
         if told && open.return_focus_to.is_none() {
@@ -406,7 +405,7 @@ fn context_menu(
         let (open, host) = (open.clone(), host.clone());
         Callback::from(move |()| {
             if is_narrated {
-                host.dispatch(Action::Select(Selection::Nothing));
+                host.perform(Playback::Select(Selection::Nothing));
             }
             if let Some(return_focus_to) = open.as_ref().and_then(|open| open.return_focus_to.as_ref()) {
                 let _ = return_focus_to.focus();
@@ -487,7 +486,7 @@ fn targets_and_descriptions(
 
 fn play_button(host: &Host, lang: Lang) -> Html {
     let host = host.clone();
-    let play = Callback::from(move |_: MouseEvent| host.dispatch(Action::Play));
+    let play = Callback::from(move |_: MouseEvent| host.perform(Playback::Play));
     html! {
         <button class="pic-play" onclick={play}>
             <svg viewBox="0 0 14 14" aria-hidden="true"><path d="M3 1l9 6-9 6z" /></svg>

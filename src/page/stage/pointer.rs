@@ -7,7 +7,7 @@ use crate::host::TopologyGesture;
 use quorate::draw::TapTarget;
 
 use quorate::scenario::View;
-use quorate::session::{Action, Selection};
+use quorate::session::{Playback, Selection};
 use std::cell::Cell;
 use std::rc::Rc;
 use web_sys::Element;
@@ -163,8 +163,8 @@ impl GestureTracker {
         };
         if !one.is_empty() && !other.is_empty() {
             menu_setter.set(None);
-            host.dispatch(Action::Look(side));
-            host.dispatch(Action::Select(Selection::Nothing));
+            host.perform(Playback::Look(side));
+            host.perform(Playback::Select(Selection::Nothing));
             host.apply_topology_gesture(TopologyGesture::Partition(one));
         }
     }
@@ -188,8 +188,8 @@ impl GestureTracker {
             return self.handlers.handle_action(UserAction::Tap(target, None));
         }
         let side = state.borrow().side;
-        host.dispatch(Action::Look(side));
-        host.dispatch(Action::Select(Selection::Nothing));
+        host.perform(Playback::Look(side));
+        host.perform(Playback::Select(Selection::Nothing));
         menu_setter.set(None);
     }
 }

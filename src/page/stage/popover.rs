@@ -1,6 +1,6 @@
 //! The popover menu for a node, link, message or client. This module is loaded lazily.
 
-use super::menu_actions::{self, MenuAction, MenuBuilder};
+use super::menu_actions::{MenuAction, MenuBuilder};
 use super::{byzantine_menu, sites};
 use crate::canvas::words;
 use crate::controls::TextBox;
@@ -13,7 +13,7 @@ use quorate::draw::TapTarget;
 use quorate::model::{Lang, NodeId, NodeSet, Text};
 use quorate::quorum::WEIGHT_MAX;
 use quorate::scenario::Parameter;
-use quorate::session::{Action, DisplayedRun, Intent, Session};
+use quorate::session::{Command, DisplayedRun, Edit, FaultEdit, Session};
 use quorate::sim::{FaultKind, Health, NodeFrame, Shutdown};
 use quorate::tell::ExplanationTopic;
 use quorate::view::sequence::{MessageDetails, describe_event_rules};
@@ -234,9 +234,9 @@ fn node_subtitle(lab: &DisplayedRun, node: &NodeFrame, lang: Lang) -> String {
 }
 
 fn render_action_button(host: &Host, place: &ContextMenuAnchor, choice: &MenuAction) -> Html {
-    let (host, place, edits) = (host.clone(), place.clone(), choice.edits.clone());
+    let (host, place, edit) = (host.clone(), place.clone(), choice.edit.clone());
     let onclick = Callback::from(move |_: MouseEvent| {
-        menu_actions::apply_edits(&host, edits.clone());
+        host.perform(edit.clone());
         place.on_close.emit(());
     });
     html! { <button key={choice.text.clone()} class={classes!("btn", choice.is_destructive.then_some("harm"))} {onclick}>{ &choice.text }</button> }
@@ -260,7 +260,7 @@ fn render_shutdown_buttons(host: &Host, place: &ContextMenuAnchor, node: NodeId,
     let buttons = all.into_iter().filter(|(.., is_offered)| *is_offered).map(|(kind, text, _)| {
         let (host, close) = (host.clone(), place.on_close.clone());
         let onclick = Callback::from(move |_| {
-            host.perform(Intent::Fail(kind.clone()));
+            host.perform(FaultEdit::permanent(kind.clone()));
             close.emit(());
         });
         html! { <button class="btn" type="button" {onclick}>{ text.get(lang) }</button> }
@@ -282,7 +282,7 @@ fn render_weight_stepper(host: &Host, node: NodeId, lang: Lang) -> Option<Html> 
     let host = host.clone();
     let on_step = Callback::from(move |to: u32| {
         host.set_parameter(Parameter::Weight(node), to.into(), None);
-        host.dispatch(Action::Ask(ExplanationTopic::Node(node)));
+        host.perform(Command::Explain(ExplanationTopic::Node(node)));
     });
     Some(html! {
         <div class="pic-votes" role="group" aria-label={name}>
@@ -316,7 +316,7 @@ fn render_name_field(host: &Host, node: NodeId, lang: Lang) -> Option<Html> {
     let own =
         host.read(|session| may(session).then(|| session.scenario().names.get(node.index()).cloned()))?;
     let (placeholder, host) = (host.node_name(node), host.clone());
-    let on_change = Callback::from(move |name| host.perform(Intent::Rename(node, name)));
+    let on_change = Callback::from(move |name| host.perform(Edit::Rename(node, name)));
     Some(html! {
         <label class="pic-votes">
             { words::NAME.get(lang) }

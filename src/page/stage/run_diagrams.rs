@@ -10,7 +10,7 @@ use crate::words::{compare as texts, format_time, localize};
 use quorate::catalogue::PROTOCOLS;
 use quorate::model::{Lang, Time};
 use quorate::scenario::TITLE_MAX;
-use quorate::session::{Action, Edit, Session, Side};
+use quorate::session::{Playback, Session, SetupEdit, Side};
 use quorate::sim::Trace;
 use quorate::view::ComparableSummary;
 use yew::prelude::*;
@@ -117,8 +117,8 @@ fn ForkDivergence(props: &PanelProps) -> Html {
     let go = {
         let host = host.clone();
         Callback::from(move |_: MouseEvent| {
-            host.dispatch(Action::Pause);
-            host.dispatch(Action::Seek(at));
+            host.perform(Playback::Pause);
+            host.perform(Playback::Seek(at));
         })
     };
     html! {
@@ -138,7 +138,7 @@ fn render_heading(props: &PanelProps, side: Side, name: &str, looked_at: bool) -
     let lang = *lang;
     let look = {
         let host = host.clone();
-        Callback::from(move |_: MouseEvent| host.dispatch(Action::Look(side)))
+        Callback::from(move |_: MouseEvent| host.perform(Playback::Look(side)))
     };
     let label = localize(texts::BESIDE_LOOK, lang, &[("protocol", name)]);
     let second = (side == Side::Second && !host.is_embedded()).then(|| {
@@ -151,13 +151,13 @@ fn render_heading(props: &PanelProps, side: Side, name: &str, looked_at: bool) -
         let options: Vec<AttrValue> = PROTOCOLS.iter().map(|entry| entry.spec.name.get(lang).into()).collect();
         let (on_pick, close) = (host.clone(), host.clone());
         let on_pick = Callback::from(move |place: usize| {
-            on_pick.dispatch(Action::Edit(Edit::Beside(PROTOCOLS.get(place)), None));
+            on_pick.perform(SetupEdit::Beside(PROTOCOLS.get(place)));
         });
-        let close = Callback::from(move |_: MouseEvent| close.dispatch(Action::Edit(Edit::Beside(None), None)));
+        let close = Callback::from(move |_: MouseEvent| close.perform(SetupEdit::Beside(None)));
         let rename = {
             let host = host.clone();
             Callback::from(move |name| {
-                host.dispatch(Action::Edit(Edit::ForkName(name), None));
+                host.perform(SetupEdit::ForkName(name));
             })
         };
         let end = localize(texts::BESIDE_CLOSE, lang, &[("protocol", name)]);

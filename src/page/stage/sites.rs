@@ -8,15 +8,10 @@ use crate::words::localize;
 use quorate::draw::TapTarget;
 use quorate::model::{Lang, NodeId, NodeSet, Span, Text};
 use quorate::scenario::PRIORITY_MAX;
-use quorate::session::{Intent, Session, TopologyEdit};
+use quorate::session::{Session, TopologyEdit};
 use quorate::sim::DELAY_MAX;
 use std::rc::Rc;
 use yew::prelude::*;
-
-/// Applies a change to the topology, or shows an error if a name is invalid.
-pub(crate) fn edit_topology(host: &Host, change: &TopologyEdit) {
-    host.perform(Intent::Arrange(change.clone()));
-}
 
 /// Moves a node to the site on which it was dropped. Dropping it on empty space, or on a node that has no site,
 /// creates a new site.
@@ -32,7 +27,7 @@ pub(crate) fn on_node_dropped(host: &Host, node: NodeId, onto: Option<TapTarget>
         }
         TopologyEdit::Put(nodes, site.map_or_else(|| session.new_site(host.lang()), |site| site.name.clone()))
     });
-    edit_topology(host, &change);
+    host.perform(change);
 }
 
 fn render_field(label: Text, lang: Lang, control: Html) -> Html {
@@ -48,7 +43,7 @@ pub(super) fn render_node_config(host: &Host, node: NodeId, lang: Lang) -> Optio
     let own = scenario.sites.iter().find(|site| site.nodes.contains(node));
     let send = {
         let host = host.clone();
-        Callback::from(move |change: TopologyEdit| edit_topology(&host, &change))
+        Callback::from(move |change: TopologyEdit| host.perform(change))
     };
     let on_change = send.reform(move |name| TopologyEdit::Put(NodeSet::only(node), name));
     let site = html! {
@@ -115,13 +110,13 @@ pub(super) fn render_site_config(
     let own = sites.get(place)?.name.clone();
     let on_change = {
         let (host, own) = (host.clone(), own.clone());
-        Callback::from(move |name| edit_topology(&host, &TopologyEdit::Rename(own.clone(), name)))
+        Callback::from(move |name| host.perform(TopologyEdit::Rename(own.clone(), name)))
     };
     let onclick = {
         let (host, own, close) = (host.clone(), own.clone(), close.clone());
         Callback::from(move |_| {
             close.emit(());
-            edit_topology(&host, &TopologyEdit::Remove(own.clone()));
+            host.perform(TopologyEdit::Remove(own.clone()));
         })
     };
     let others = (0..sites.len()).filter(|other| *other != place);
@@ -146,10 +141,7 @@ pub(super) fn render_latency_input(host: &Host, ends: [usize; 2], lang: Lang) ->
     let label = localize(words::LATENCY_TO, lang, &[("site", &between[1])]);
     let host = host.clone();
     let on_change = Callback::from(move |ms: Option<f64>| {
-        edit_topology(
-            &host,
-            &TopologyEdit::Latency(between.clone(), ms.map(|ms| Span((ms * 1e3).round() as u64))),
-        );
+        host.perform(TopologyEdit::Latency(between.clone(), ms.map(|ms| Span((ms * 1e3).round() as u64))));
     });
     Some(html! {
         <label class="pic-votes">

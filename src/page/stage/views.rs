@@ -9,7 +9,7 @@ use crate::words::localize;
 use quorate::draw::Clocks;
 use quorate::model::{Lang, Text};
 use quorate::scenario::{Parameter, View};
-use quorate::session::{Action, Side};
+use quorate::session::{Playback, Side};
 use std::cell::RefCell;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -92,7 +92,7 @@ fn render_threshold_steppers(host: &Host, side: Side, lang: Lang) -> Html {
             let phase = phase.name.get(lang);
             let host = host.clone();
             let on_step = Callback::from(move |to: u32| {
-                host.dispatch(Action::Look(side));
+                host.perform(Playback::Look(side));
                 host.set_parameter(Parameter::Threshold(Some(place)), to.into(), None);
             });
             let names =

@@ -7,7 +7,7 @@ use quorate::catalogue::StartingStateKind;
 use quorate::model::said;
 use quorate::scenario::LocalizedText;
 use quorate::scenario::state::Election;
-use quorate::session::{Action, Session, StateEditorAction};
+use quorate::session::{Playback, Session, StateEdit};
 use yew::prelude::*;
 
 pub(super) fn render_panel(editor: &StateEditorContext) -> Html {
@@ -98,9 +98,9 @@ fn render_buttons(editor: &StateEditorContext, is_violated: bool) -> Html {
         let editor = editor.clone();
         move |_| {
             if plays {
-                editor.host.dispatch(Action::Play)
+                editor.host.perform(Playback::Play)
             } else {
-                editor.perform(StateEditorAction::Close)
+                editor.perform(StateEdit::Close)
             }
             dom::focus_soon("live-toggle".to_owned());
         }
@@ -109,7 +109,7 @@ fn render_buttons(editor: &StateEditorContext, is_violated: bool) -> Html {
     html! {
         <div class="state-going">
             if editor.host.read(Session::is_presented) {
-                <button class={classes!("btn", is_hidden.then_some("primary"))} type="button" onclick={editor.click_callback(StateEditorAction::RevealAnswers(is_hidden))}>{ reveal.get(lang) }</button>
+                <button class={classes!("btn", is_hidden.then_some("primary"))} type="button" onclick={editor.click_callback(StateEdit::RevealAnswers(is_hidden))}>{ reveal.get(lang) }</button>
             }
             // A disabled button would give the answer away.
             if !is_hidden {

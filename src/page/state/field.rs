@@ -4,7 +4,7 @@ use super::StateEditorContext;
 use quorate::model::{ArgKind, NodeId};
 use quorate::scenario::LocalizedText;
 use quorate::scenario::state::StartingStateCell;
-use quorate::session::StateEditorAction;
+use quorate::session::StateEdit;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
@@ -16,7 +16,7 @@ pub(super) struct FieldProps {
     pub label: String,
     pub value: String,
     /// Parses the typed text into an edit, or returns the reason why it is invalid.
-    pub read: Callback<String, Result<StateEditorAction, LocalizedText>>,
+    pub read: Callback<String, Result<StateEdit, LocalizedText>>,
     /// The value that applies while the cell is empty.
     #[prop_or_default]
     pub default: String,
@@ -43,7 +43,7 @@ pub(super) fn Field(props: &FieldProps) -> Html {
         let (props, typed) = (props.clone(), typed.clone());
         move |event: InputEvent| {
             let text = event.target_unchecked_into::<HtmlInputElement>().value();
-            let result = props.read.emit(text.trim().to_owned()).map(|intent| props.editor.perform(intent));
+            let result = props.read.emit(text.trim().to_owned()).map(|edit| props.editor.perform(edit));
             typed.set(Some(text));
             let lang = props.editor.lang;
             props

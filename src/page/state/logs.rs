@@ -7,7 +7,7 @@ use quorate::catalogue::StartingStateKind;
 use quorate::model::{NodeId, Term, said};
 use quorate::scenario::state::{EDITABLE_CELLS_MAX, LOG_HOLE, StartingStateCell, parse_entry};
 use quorate::scenario::{LOG_MAX, Scenario, TERM_MAX};
-use quorate::session::StateEditorAction;
+use quorate::session::StateEdit;
 use yew::prelude::*;
 
 const COLUMNS_MIN: usize = 6;
@@ -53,7 +53,7 @@ pub(super) fn LogGrid(editor: &StateEditorContext) -> Html {
         let (term, focused, is_selected) =
             (entry_term(scenario, node, position), focused.clone(), selected == (node, position));
         let read = Callback::from(move |text: String| {
-            Ok(StateEditorAction::SetLogEntry(node, position, parse_entry(&text)?))
+            Ok(StateEdit::SetLogEntry(node, position, parse_entry(&text)?))
         });
         html! {
             <td class={is_selected.then_some("selected")} onfocusin={move |_| focused.set((node, position))}
@@ -106,7 +106,7 @@ fn render_entry_buttons(editor: &StateEditorContext, (node, position): (NodeId, 
             let term = |position| {
                 editor.host.read(|session| entry_term(session.scenario_at_last_edit(), node, position))
             };
-            editor.perform(StateEditorAction::SetLogEntry(
+            editor.perform(StateEdit::SetLogEntry(
                 node,
                 position,
                 change(term(position), term(position.saturating_sub(1))),

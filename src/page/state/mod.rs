@@ -16,7 +16,7 @@ use quorate::scenario::state::{
     EDITABLE_CELLS_MAX, EDITABLE_NODES_MAX, InvariantViolation, StartingState, StartingStateCell,
     StateAnalysis,
 };
-use quorate::session::{Intent, Session, StateEditorAction};
+use quorate::session::{Session, StateEdit};
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -50,13 +50,13 @@ impl StateEditorContext {
         &self.analysis.0.scenario
     }
 
-    fn perform(&self, intent: StateEditorAction) {
-        self.host.perform(Intent::EditStartingState(intent));
+    fn perform(&self, edit: StateEdit) {
+        self.host.perform(edit);
     }
 
-    fn click_callback(&self, intent: StateEditorAction) -> Callback<MouseEvent> {
+    fn click_callback(&self, edit: StateEdit) -> Callback<MouseEvent> {
         let editor = self.clone();
-        Callback::from(move |_| editor.perform(intent.clone()))
+        Callback::from(move |_| editor.perform(edit.clone()))
     }
 
     fn may_edit(&self, field: &str) -> bool {

@@ -7,7 +7,7 @@ use quorate::catalogue::StartingStateKind;
 use quorate::model::{NodeId, Text, said};
 use quorate::scenario::state::{NodeState, StartingStateCell, parse_number, parse_value};
 use quorate::scenario::{LOG_MAX, LocalizedText, TERM_MAX};
-use quorate::session::StateEditorAction;
+use quorate::session::StateEdit;
 use yew::prelude::*;
 
 /// The default ballot and value of an accepted Paxos proposal. When the user types only one of the two, the other
@@ -69,11 +69,11 @@ impl CellContext<'_> {
     fn input_to_edit_callback<T: 'static>(
         &self,
         apply: fn(&mut NodeState, T) -> Result<(), LocalizedText>,
-    ) -> Callback<T, Result<StateEditorAction, LocalizedText>> {
+    ) -> Callback<T, Result<StateEdit, LocalizedText>> {
         let (host, node) = (self.editor.host.clone(), self.node);
         Callback::from(move |input| {
             let mut state = host.read(|session| session.scenario_at_last_edit().state_of(node));
-            apply(&mut state, input).map(|()| StateEditorAction::SetNodeState(node, state))
+            apply(&mut state, input).map(|()| StateEdit::SetNodeState(node, state))
         })
     }
 
@@ -82,7 +82,7 @@ impl CellContext<'_> {
         apply: fn(&mut NodeState, T) -> Result<(), LocalizedText>,
     ) -> Callback<T> {
         let (editor, edit) = (self.editor.clone(), self.input_to_edit_callback(apply));
-        Callback::from(move |input| edit.emit(input).into_iter().for_each(|intent| editor.perform(intent)))
+        Callback::from(move |input| edit.emit(input).into_iter().for_each(|edit| editor.perform(edit)))
     }
 
     fn render_field(
@@ -192,6 +192,6 @@ fn render_leader_checkbox(row: CellContext<'_>) -> Html {
 fn render_down_checkbox(row: CellContext<'_>) -> Html {
     let (editor, node) = (row.editor.clone(), row.node);
     let (checked, disabled) = (editor.scenario().initially_down().contains(node), !editor.may_edit("faults"));
-    let onchange = move |_| editor.perform(StateEditorAction::SetDown(node, !checked));
+    let onchange = move |_| editor.perform(StateEdit::SetDown(node, !checked));
     html! { <input type="checkbox" aria-label={row.label} {checked} {disabled} {onchange} /> }
 }

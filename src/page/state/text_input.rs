@@ -4,7 +4,7 @@ use super::StateEditorContext;
 use crate::platform::dom;
 use quorate::scenario::LocalizedText;
 use quorate::scenario::state::StateShorthand;
-use quorate::session::{Action, StateEditorAction};
+use quorate::session::{History, StateEdit};
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
@@ -30,7 +30,7 @@ pub(super) fn StateTextForm(editor: &StateEditorContext) -> Html {
         Callback::from(move |()| {
             let Some(text) = element.cast::<HtmlTextAreaElement>().map(|area| area.value()) else { return };
             let rows = StateShorthand::parse(&text, editor.scenario());
-            error.set(rows.map(|rows| editor.perform(StateEditorAction::ReplaceRows(rows))).err());
+            error.set(rows.map(|rows| editor.perform(StateEdit::ReplaceRows(rows))).err());
         })
     };
     let oninput = {
@@ -71,9 +71,9 @@ pub(super) fn StateTextForm(editor: &StateEditorContext) -> Html {
     };
     let undo = {
         let host = editor.host.clone();
-        move |_| host.dispatch(Action::Undo)
+        move |_| host.perform(History::Undo)
     };
-    let clear = editor.click_callback(StateEditorAction::Clear).reform(move |event| {
+    let clear = editor.click_callback(StateEdit::Clear).reform(move |event| {
         reset.emit(());
         event
     });

@@ -14,7 +14,7 @@ use crate::words::localize;
 use editor::ClusterEditor;
 use quorate::model::Lang;
 use quorate::scenario::{InputError, LocalizedText};
-use quorate::session::{Action, Intent, Session};
+use quorate::session::{Open, Session};
 use quorate::survive::{
     Advice, Answer, Assumption, CLUSTER_PRESETS, Cluster, FaultToleranceReport, System, compare_settings,
     initial_playhead_time,
@@ -66,7 +66,7 @@ fn open_cluster(host: &Host, cluster: &Cluster, is_imported: bool) {
     source::remember_private_names(host, cluster);
     let run = cluster.initial_scenario(None);
     let at = initial_playhead_time(&run);
-    host.dispatch(Action::Open(Box::new(run), Some(at)));
+    host.perform(Open::Scenario(Box::new(run), Some(at)));
 }
 
 /// Replaces the open cluster with an edited one, or shows an error if the edit is invalid.
@@ -74,7 +74,7 @@ fn replace_cluster(host: &Host, cluster: &Cluster) {
     // The import notes describe the unedited cluster. Those that affect a result remain as assumptions.
     host.import_notes().take();
     source::remember_private_names(host, cluster);
-    host.perform(Intent::SetCluster(Box::new(cluster.clone())));
+    host.perform(Open::Cluster(Box::new(cluster.clone())));
 }
 
 fn analyse_open_cluster(

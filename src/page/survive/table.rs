@@ -7,7 +7,7 @@ use crate::platform::dom;
 use crate::words::localize;
 use quorate::model::Lang;
 use quorate::scenario::LocalizedText;
-use quorate::session::Action;
+use quorate::session::{Open, Playback};
 use quorate::survive::Answer;
 use yew::prelude::*;
 
@@ -113,8 +113,8 @@ pub(super) fn FailureTable(props: &FailureTableProps) -> Html {
 fn simulate_failure_row(host: &Host, known: &SharedAnalysis, index: usize) -> Result<(), LocalizedText> {
     let row = &known.0.tolerance_table.rows[index];
     let run = known.0.cluster.run(&row.steps, row.leader)?;
-    host.dispatch(Action::Open(Box::new(run), None));
-    host.dispatch(Action::Play);
+    host.perform(Open::Scenario(Box::new(run), None));
+    host.perform(Playback::Play);
     // On a phone, the diagram is above the table.
     let page = dom::document().and_then(|document| document.query_selector(".page").ok().flatten());
     page.inspect(|page| page.set_scroll_top(0));

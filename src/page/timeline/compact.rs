@@ -13,7 +13,7 @@ use crate::words::format_time;
 use quorate::draw::{Shape, fault_box_label, fault_label_width, round};
 use quorate::model::{Lang, Names, Time, Value, said};
 use quorate::scenario::{NetworkCondition, Scenario};
-use quorate::session::{Action, Session};
+use quorate::session::{Playback, Session};
 use quorate::sim::{Fault, ManualAction};
 use quorate::verdict::{Impairment, ImpairmentKind, RunSummary};
 use quorate::view::{FaultBarRect, Lanes, TimelineFaultBar};
@@ -264,7 +264,7 @@ fn seek_by_pointer(
         move |event: &PointerEvent| {
             let Some(field) = field.cast::<web_sys::Element>() else { return };
             let x = f64::from(event.client_x()) - field.get_bounding_client_rect().left();
-            host.dispatch(Action::Seek(lanes.time(x).min(end)));
+            host.perform(Playback::Seek(lanes.time(x).min(end)));
         }
     };
     let onpointerdown = {
@@ -317,7 +317,7 @@ fn seek_by_key(host: Host, end: Time) -> Callback<KeyboardEvent> {
         };
         event.prevent_default();
         event.stop_propagation();
-        host.dispatch(Action::Seek(Time(to.max(0.0) as u64).min(end)));
+        host.perform(Playback::Seek(Time(to.max(0.0) as u64).min(end)));
     })
 }
 

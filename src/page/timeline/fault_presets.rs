@@ -3,7 +3,7 @@
 use crate::host::Host;
 use crate::words;
 use quorate::model::{NodeId, NodeSet, Span, Text};
-use quorate::session::{Action, Edit, Selection, Session};
+use quorate::session::{FaultEdit, Selection, Session};
 use quorate::sim::{Delay, FaultKind, Health};
 
 /// A kind of fault that can be added with one click.
@@ -73,7 +73,7 @@ impl FaultPreset {
     pub(crate) fn add(self, host: &Host, duration: Span) {
         let kind =
             host.read(|session| (self.create_fault)(target_node(session), session.scenario().instances()));
-        host.dispatch(Action::Edit(Edit::Break(kind, duration), None));
+        host.perform(FaultEdit::Start { kind, duration: Some(duration), is_selected: true });
     }
 }
 

@@ -8,7 +8,7 @@ use crate::words::localize;
 use quorate::draw::{self, fault_box_label, round};
 use quorate::model::{Lang, Text, Time, said};
 use quorate::scenario::{Parameter, Scenario};
-use quorate::session::{Action, Edit, Selection, Session};
+use quorate::session::{Command, FaultEdit, Playback, Selection, Session};
 use quorate::sim::Fault;
 use quorate::view::{FaultBarRect, Lanes, TimelineFaultBar};
 use quorate::wording;
@@ -65,10 +65,10 @@ pub(super) fn FaultBarView(props: &FaultBarViewProps) -> Html {
             let Some(is_on) = host.read(is_on) else { return };
             match event.key().as_str() {
                 "e" | "E" if !event.ctrl_key() && !event.meta_key() && !host.is_narrated() => {
-                    host.dispatch(Action::Edit(Edit::EnableFault(place, !is_on), None));
+                    host.perform(FaultEdit::Enable(place, !is_on));
                 }
-                "Delete" | "Backspace" => remove_focused_item(&host, Edit::RemoveFault(place)),
-                "Enter" | " " => host.dispatch(Action::Select(Selection::Fault(place))),
+                "Delete" | "Backspace" => remove_focused_item(&host, FaultEdit::Remove(place)),
+                "Enter" | " " => host.perform(Playback::Select(Selection::Fault(place))),
                 _ => return,
             }
             event.prevent_default();
@@ -190,11 +190,11 @@ pub(super) fn FaultToolbar(props: &FaultToolbarProps) -> Html {
     }
     let switch = {
         let host = host.clone();
-        Callback::from(move |_: MouseEvent| host.dispatch(Action::Edit(Edit::EnableFault(place, !on), None)))
+        Callback::from(move |_: MouseEvent| host.perform(FaultEdit::Enable(place, !on)))
     };
     let remove = {
         let host = host.clone();
-        Callback::from(move |_: MouseEvent| host.dispatch(Action::Edit(Edit::RemoveFault(place), None)))
+        Callback::from(move |_: MouseEvent| host.perform(FaultEdit::Remove(place)))
     };
     let stay = Callback::from(|event: PointerEvent| event.stop_propagation());
     html! {
@@ -247,7 +247,7 @@ pub(super) fn layout_fault_bars(
 }
 
 /// Removes the focused item from the timeline and moves the focus to the playhead.
-pub(super) fn remove_focused_item(host: &Host, edit: Edit) {
+pub(super) fn remove_focused_item(host: &Host, edit: impl Into<Command>) {
     crate::platform::dom::focus(".glance-scrub, .pic-head");
-    host.dispatch(Action::Edit(edit, None));
+    host.perform(edit);
 }

@@ -30,7 +30,7 @@ pub(crate) fn first_sent_at(session: &Session, lie: Lie) -> Option<Time> {
 
 /// Removes a Byzantine node's lie (a falsified message) from the scenario.
 pub(crate) fn remove_lie(host: &Host, lie: Lie) {
-    crate::stage::sites::edit_topology(host, &TopologyEdit::Retract(lie));
+    host.perform(TopologyEdit::Retract(lie));
 }
 
 /// Renders a timeline marker for each falsified message on its Byzantine sender's lane. If `line` is given, only

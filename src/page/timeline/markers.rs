@@ -11,7 +11,7 @@ use crate::host::{ActionMarkersProps, ByAddress, Host, PanelProps};
 use crate::words::{self, localize};
 use quorate::draw::round;
 use quorate::model::{Lang, NodeId, PROMOTE_TIMER_NAME, Time};
-use quorate::session::{Edit, Intent, Session};
+use quorate::session::{Command, ManualEdit, Session};
 use quorate::sim::{ManualAction, MessageSelector};
 use quorate::status::describe_change;
 use std::rc::Rc;
@@ -185,7 +185,10 @@ fn ActionMarker(props: &ActionMarkerProps) -> Html {
                 && let Some(by) = drag.track_pointer(&event, pixels)
             {
                 let (hand, gesture) = (drag.start_state, drag.gesture_id);
-                host.perform(Intent::MoveIntervention { place, hand, by, is_step: false, gesture });
+                host.perform(Command::edit(
+                    ManualEdit::Move { place, hand, by, is_step: false },
+                    Some(gesture),
+                ));
             }
         })
     };
@@ -199,13 +202,16 @@ fn ActionMarker(props: &ActionMarkerProps) -> Html {
                     host.read(|session| session.focused().scenario().manual_actions.get(place).copied());
                 if let Some(hand) = hand {
                     let gesture = gestures.current_id();
-                    host.perform(Intent::MoveIntervention { place, hand, by, is_step: true, gesture });
+                    host.perform(Command::edit(
+                        ManualEdit::Move { place, hand, by, is_step: true },
+                        Some(gesture),
+                    ));
                 }
             };
             match event.key().as_str() {
                 "ArrowLeft" => step(-ARROW_KEY_STEP_US),
                 "ArrowRight" => step(ARROW_KEY_STEP_US),
-                "Delete" | "Backspace" => remove_focused_item(&host, Edit::RemoveIntervention(place)),
+                "Delete" | "Backspace" => remove_focused_item(&host, ManualEdit::Remove(place)),
                 _ => return,
             }
             event.prevent_default();

@@ -28,7 +28,7 @@ use overview::{Overview, OverviewProps, ScrollToPlayheadButton};
 use painter::LanePainter;
 use quorate::draw::{self, round};
 use quorate::model::{Lang, NodeId, Time};
-use quorate::session::{Action, Selection, Session};
+use quorate::session::{Playback, Selection, Session};
 use quorate::view::{Lanes, TimelineFaultBar};
 use scrub::{DragState, Scrubber, use_wheel_zoom_and_pan};
 use std::cell::RefCell;
@@ -299,9 +299,9 @@ fn render_time_axis(host: &Host, lanes: &Lanes, lang: Lang) -> Html {
                         let is_stuck = matches!(select_on_click, Selection::Stuck(_));
                         let shape = if is_stuck { draw::stop_sign_path(x) } else { draw::violation_flag_path(x) };
                         let go = move |host: &Host| {
-                            host.dispatch(Action::Pause);
-                            host.dispatch(Action::Seek(at));
-                            host.dispatch(Action::Select(select_on_click));
+                            host.perform(Playback::Pause);
+                            host.perform(Playback::Seek(at));
+                            host.perform(Playback::Select(select_on_click));
                         };
                         let onpointerdown = Callback::from(move |event: PointerEvent| {
                             event.stop_propagation();
@@ -441,7 +441,7 @@ fn render_playhead(host: &Host, node: &NodeRef, lang: Lang) -> Html {
             };
             event.prevent_default();
             event.stop_propagation();
-            host.dispatch(Action::Seek(Time(to.min(end.0))));
+            host.perform(Playback::Seek(Time(to.min(end.0))));
         })
     };
     html! {

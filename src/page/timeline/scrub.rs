@@ -5,7 +5,7 @@ use crate::canvas::surface::NonPassiveListener;
 use crate::host::Host;
 use crate::platform::dom;
 use quorate::model::{Lang, Time};
-use quorate::session::{Action, Selection};
+use quorate::session::{Playback, Selection};
 use quorate::view::Lanes;
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -54,7 +54,7 @@ impl Scrubber {
             // A click on a lane's name selects the node.
             let node = self.painter.borrow().lanes.and_then(|lanes| lanes.node(y));
             if let Some(node) = node {
-                self.host.dispatch(Action::Select(Selection::Node(node)));
+                self.host.perform(Playback::Select(Selection::Node(node)));
             }
             return;
         }
@@ -65,7 +65,7 @@ impl Scrubber {
             return;
         }
         self.drag.borrow_mut().playhead_before_drag = Some(self.host.read(|session| session.frame().at));
-        self.host.dispatch(Action::Pause);
+        self.host.perform(Playback::Pause);
         self.seek(x, y);
     }
 
@@ -81,7 +81,7 @@ impl Scrubber {
         let is_many = drag.touches.len() > 1;
         drop(drag);
         if let Some(before) = before {
-            self.host.dispatch(Action::Seek(before));
+            self.host.perform(Playback::Seek(before));
         }
         is_many
     }
@@ -99,7 +99,7 @@ impl Scrubber {
     fn seek(&self, x: f64, y: f64) {
         let end = self.host.read(|session| session.run().end());
         let at = self.painter.borrow().time_at(x, y, end);
-        self.host.dispatch(Action::Seek(at));
+        self.host.perform(Playback::Seek(at));
     }
 
     pub(super) fn on_pointer_move(&self, event: &PointerEvent) {

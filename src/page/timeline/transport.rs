@@ -6,7 +6,7 @@ use crate::controls::Menu;
 use crate::host::Host;
 use crate::platform::dom;
 use quorate::model::{Lang, Span, Text, Time};
-use quorate::session::{Action, Session, Speed};
+use quorate::session::{Playback, Session, Speed};
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -72,13 +72,10 @@ pub(super) fn PlaybackControls(props: &PlaybackControlsProps) -> Html {
     let lang = *lang;
     let [time, speed, track] = use_playback_readouts(host, lang);
     let (playing, auto, ratio_now) = (props.playing, props.speed == Speed::Auto, props.ratio);
-    let act = |action: Action| {
-        let host = host.clone();
-        Callback::from(move |_: MouseEvent| host.dispatch(action.clone()))
-    };
-    let button = |class: &'static str, path: &'static str, name: Text, action: Action| {
+    let act = |command: Playback| host.perform_on_click(command.into());
+    let button = |class: &'static str, path: &'static str, name: Text, command: Playback| {
         html! {
-            <button class={classes!("pic-ico", class)} aria-label={name.get(lang)} title={name.get(lang)} onclick={act(action)}>
+            <button class={classes!("pic-ico", class)} aria-label={name.get(lang)} title={name.get(lang)} onclick={act(command)}>
                 <svg viewBox="0 0 14 14" aria-hidden="true"><path d={path} /></svg>
             </button>
         }
@@ -88,21 +85,21 @@ pub(super) fn PlaybackControls(props: &PlaybackControlsProps) -> Html {
         Callback::from(move |event: InputEvent| {
             let value = crate::controls::input_value(&event);
             if let Ok(place) = value.parse() {
-                host.dispatch(Action::SetSpeed(Speed::Ratio(slider_to_speed(place))));
+                host.perform(Playback::SetSpeed(Speed::Ratio(slider_to_speed(place))));
             }
         })
     };
-    let switch = act(Action::SetSpeed(if auto { Speed::Ratio(ratio_now) } else { Speed::Auto }));
+    let switch = act(Playback::SetSpeed(if auto { Speed::Ratio(ratio_now) } else { Speed::Auto }));
     let (icon, name) = if playing { (PAUSE_ICON, words::PAUSE) } else { (PLAY_ICON, words::PLAY) };
     html! {
         <div class="pic-transport" role="group" aria-label={words::TRANSPORT.get(lang)}>
             <div class="pic-group">
-                { button("wide-only", TO_START_ICON, words::TO_START, Action::Seek(Time(0))) }
-                { button("wide-only", JUMP_BACK_ICON, words::NOTABLE_BACK, Action::Jump(-1)) }
-                { button("", STEP_BACK_ICON, words::STEP_BACK, Action::Step(-1)) }
-                { button("big", icon, name, Action::Toggle) }
-                { button("", STEP_FORWARD_ICON, words::STEP_ON, Action::Step(1)) }
-                { button("wide-only", JUMP_FORWARD_ICON, words::NOTABLE_ON, Action::Jump(1)) }
+                { button("wide-only", TO_START_ICON, words::TO_START, Playback::Seek(Time(0))) }
+                { button("wide-only", JUMP_BACK_ICON, words::NOTABLE_BACK, Playback::Jump(-1)) }
+                { button("", STEP_BACK_ICON, words::STEP_BACK, Playback::Step(-1)) }
+                { button("big", icon, name, Playback::Toggle) }
+                { button("", STEP_FORWARD_ICON, words::STEP_ON, Playback::Step(1)) }
+                { button("wide-only", JUMP_FORWARD_ICON, words::NOTABLE_ON, Playback::Jump(1)) }
             </div>
             <span class="pic-clock" ref={time}></span>
             <div class="pic-group pic-pace">

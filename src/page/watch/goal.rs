@@ -2,20 +2,16 @@
 
 use crate::host::mode::PageMode;
 use crate::host::student::{self, RecordedResult};
-use crate::host::{DialogKind, Host, PanelProps, storage};
+use crate::host::{DialogKind, PanelProps, storage};
 use crate::words::{self, field_label, localize};
 use quorate::model::{Lang, Text};
-use quorate::session::{Action, GoalProgress};
+use quorate::session::{GoalProgress, History, Lesson, Playback, Session};
 use yew::prelude::*;
 
 /// Returns a localised list of the scenario fields that the goal lets the user edit.
-pub(crate) fn describe_editable_fields(host: &Host, lang: Lang) -> String {
-    let fields = host.read(|session| {
-        let named =
-            session.trial().map(|(goal, _)| goal.solution.fields().map(field_label).collect::<Vec<Text>>());
-        named.unwrap_or_default()
-    });
-    let words: Vec<&str> = fields.iter().map(|text| text.get(lang)).collect();
+pub(crate) fn describe_editable_fields(session: &Session, lang: Lang) -> String {
+    let fields = session.trial().into_iter().flat_map(|(goal, _)| goal.solution.fields());
+    let words: Vec<&str> = fields.map(|field| field_label(field).get(lang)).collect();
     words.join(lang.marks().list)
 }
 
@@ -60,10 +56,6 @@ fn GoalCard(props: &GoalCardProps) -> Html {
     let (number, all) = trial.number;
     let is_proving = host.read(quorate::session::Session::is_playing_to_goal);
     let reached = trial.is_reached() && !is_proving;
-    let act = |action: Action| {
-        let host = host.clone();
-        Callback::from(move |_: MouseEvent| host.dispatch(action.clone()))
-    };
     let head = match (reached, props.bench) {
         (false, _) => words::GOAL,
         (true, true) => reached_message(&trial),
@@ -81,7 +73,7 @@ fn GoalCard(props: &GoalCardProps) -> Html {
     let sentence =
         (props.bench || is_told).then(|| html! { <p>{ host.format_author_text(trial.say.0.get(lang)) }</p> });
     let next = (props.bench && reached && !trial.is_last).then(|| {
-        html! { <button class="btn primary" type="button" onclick={act(Action::Tell(1))}>{ words::WATCH_NEXT.get(lang) }</button> }
+        html! { <button class="btn primary" type="button" onclick={host.perform_on_click(Playback::Tell(1).into())}>{ words::WATCH_NEXT.get(lang) }</button> }
     });
     let share = (reached && !trial.is_shown && !host.is_embedded() && !host.read(super::is_handout)).then(|| {
         let onclick = host.show_dialog_on_click(DialogKind::Share);
@@ -91,7 +83,7 @@ fn GoalCard(props: &GoalCardProps) -> Html {
     let is_valid = || host.read(|session| session.origin().solved(&goal).is_some());
     let solve = (goal.solution.is_recorded() && !goal.secret && is_valid()).then(|| {
         // Move the focus, because this button disappears when the goal is reached.
-        let onclick = act(Action::Solve).reform(|event| {
+        let onclick = host.perform_on_click(Lesson::Solve.into()).reform(|event| {
             crate::platform::dom::focus_soon("go-on".to_owned());
             event
         });
@@ -112,8 +104,8 @@ fn GoalCard(props: &GoalCardProps) -> Html {
                 </details>
             }
             <div class="buttons">
-                <button class="text-button" type="button" onclick={act(Action::Revert)}>{ words::GOAL_RESET.get(lang) }</button>
-                <button class="text-button" type="button" onclick={act(Action::LeaveGoal)}>{ words::GOAL_LEAVE.get(lang) }</button>
+                <button class="text-button" type="button" onclick={host.perform_on_click(History::Revert.into())}>{ words::GOAL_RESET.get(lang) }</button>
+                <button class="text-button" type="button" onclick={host.perform_on_click(Lesson::LeaveGoal.into())}>{ words::GOAL_LEAVE.get(lang) }</button>
                 { for share }
                 { for next }
             </div>
@@ -165,7 +157,7 @@ fn GoalTools(props: &GoalToolsProps) -> Html {
             <p class="tools-reply" role="status">{ reply.as_deref().map(|text| host.apply_names(text)) }</p>
             if has("faults") && breaks { <p>{ words::GOAL_FAULTS.get(lang) }</p> }
             if elsewhere {
-                <button class="btn" type="button" onclick={bench}>{ format!("{}{}{}", words::GOAL_BENCH.get(lang), lang.marks().colon, describe_editable_fields(host, lang)) }</button>
+                <button class="btn" type="button" onclick={bench}>{ format!("{}{}{}", words::GOAL_BENCH.get(lang), lang.marks().colon, host.read(|session| describe_editable_fields(session, lang))) }</button>
             }
         </div>
     }

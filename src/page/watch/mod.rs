@@ -22,7 +22,9 @@ pub(crate) use previous_answer::render_earlier_answer;
 use quorate::catalogue::PROTOCOLS;
 use quorate::model::{Lang, Span, Time};
 use quorate::scenario::{Question, Scenario};
-use quorate::session::{Action, GoalProgress, NarrationView, QuestionResponse, Session, WhatChanged};
+use quorate::session::{
+    GoalProgress, History, Lesson, NarrationView, Open, Playback, QuestionResponse, Session, WhatChanged,
+};
 use quorate::view::{self, Caption};
 use std::rc::Rc;
 pub(crate) use votes::VotesPanel;
@@ -331,11 +333,11 @@ fn answer_display_order(session: &Session) -> Vec<usize> {
 /// can study the explanation, and while presenting, so that the speaker decides when to continue.
 pub(crate) fn submit_answer(host: &Host, mode: PageMode, place: usize) {
     let Some(answer) = host.read(answer_display_order).get(place).copied() else { return };
-    host.dispatch(Action::Answer(answer));
+    host.perform(Lesson::Answer(answer));
     if mode == PageMode::Present
         || host.read(|session| session.telling(Lang::En).as_ref().is_some_and(has_wrong_answer))
     {
-        host.dispatch(Action::Pause);
+        host.perform(Playback::Pause);
     }
 }
 
@@ -458,17 +460,12 @@ fn current_caption(host: &Host, snapshot: &WatchSnapshot, lang: Lang) -> Caption
     caption
 }
 
-fn act_on_click(host: &Host, action: Action) -> Callback<MouseEvent> {
-    let host = host.clone();
-    Callback::from(move |_: MouseEvent| host.dispatch(action.clone()))
-}
-
 /// Returns the label and the click handler of the button that opens the next lesson.
 fn next_lesson_action(host: &Host, next: &Scenario, lang: Lang) -> (String, Callback<MouseEvent>) {
     let title = intro_story_title(next, lang).unwrap_or_else(|| next.title.get(lang).to_owned());
     (
         localize(words::GOAL_NEXT, lang, &[("title", &title)]),
-        act_on_click(host, Action::Open(Box::new(next.clone()), None)),
+        host.perform_on_click(Open::Scenario(Box::new(next.clone()), None).into()),
     )
 }
 
@@ -479,8 +476,9 @@ fn primary_action(
     next: Option<&Scenario>,
 ) -> (String, Callback<MouseEvent>) {
     let (host, lang, headlined) = (&props.panel.host, props.panel.lang, snapshot.headline());
-    let button =
-        |label: quorate::model::Text, action| (label.get(lang).to_owned(), act_on_click(host, action));
+    let button = |label: quorate::model::Text, command: Playback| {
+        (label.get(lang).to_owned(), host.perform_on_click(command.into()))
+    };
     let is_over = !snapshot.playing && headlined.is_none() && host.read(is_lesson_over);
     if let Some(action) = sandbox::end_of_tour_action(host, lang).filter(|_| is_over) {
         return action;
@@ -491,8 +489,8 @@ fn primary_action(
                 (host.clone(), headlined.and_then(|changed| changed.comparison.first_new_fault()));
             let again = Callback::from(move |_: MouseEvent| {
                 let from = Time(from.map_or(0, |from| from.0.saturating_sub(REPLAY_LEAD_IN.0)));
-                host.dispatch(Action::Seek(from.max(host.read(|session| session.scenario().start))));
-                host.dispatch(Action::Play);
+                host.perform(Playback::Seek(from.max(host.read(|session| session.scenario().start))));
+                host.perform(Playback::Play);
             });
             (words::WATCH_IT_HAPPEN.get(lang).to_owned(), again)
         }
@@ -501,12 +499,12 @@ fn primary_action(
             && snapshot.narration.as_ref().is_some_and(has_wrong_answer) =>
         {
             let resumes = !snapshot.at_end && props.mode != PageMode::Present;
-            button(words::GOAL_ON, if resumes { Action::Play } else { Action::Tell(1) })
+            button(words::GOAL_ON, if resumes { Playback::Play } else { Playback::Tell(1) })
         }
-        None if snapshot.has_left_goal => button(words::GOAL_TRY, Action::Tell(0)),
-        _ if snapshot.playing => button(words::WATCH_NEXT, Action::Tell(1)),
-        Some(trial) if !trial.is_reached() => button(words::WATCH_IT_HAPPEN, Action::Replay),
-        Some(trial) if !trial.is_last => button(words::GOAL_ON, Action::Tell(1)),
+        None if snapshot.has_left_goal => button(words::GOAL_TRY, Playback::Tell(0)),
+        _ if snapshot.playing => button(words::WATCH_NEXT, Playback::Tell(1)),
+        Some(trial) if !trial.is_reached() => button(words::WATCH_IT_HAPPEN, Playback::Replay),
+        Some(trial) if !trial.is_last => button(words::GOAL_ON, Playback::Tell(1)),
         Some(_) => match next {
             Some(next) => next_lesson_action(host, next, lang),
             None => {
@@ -519,10 +517,10 @@ fn primary_action(
         },
         None if snapshot.is_at_start => {
             let s = host.read(|session| session.telling_seconds(lang)).to_string();
-            (localize(words::WATCH_START, lang, &[("n", &s)]), act_on_click(host, Action::Play))
+            (localize(words::WATCH_START, lang, &[("n", &s)]), host.perform_on_click(Playback::Play.into()))
         }
-        None if snapshot.at_end => button(words::WATCH_AGAIN, Action::Play),
-        None => button(words::WATCH_PLAY, Action::Play),
+        None if snapshot.at_end => button(words::WATCH_AGAIN, Playback::Play),
+        None => button(words::WATCH_PLAY, Playback::Play),
     }
 }
 
@@ -533,10 +531,9 @@ fn secondary_buttons(
     next: Option<&Scenario>,
     lang: Lang,
 ) -> [Option<Html>; 7] {
-    let act = |action| act_on_click(host, action);
     let (headlined, is_last) = (snapshot.headline(), snapshot.is_last_step());
     let on = if snapshot.has_left_goal && !is_last {
-        Some((words::WATCH_NEXT.get(lang).to_owned(), act(Action::Tell(1))))
+        Some((words::WATCH_NEXT.get(lang).to_owned(), host.perform_on_click(Playback::Tell(1).into())))
     } else if snapshot.has_left_goal {
         sandbox::end_of_tour_action(host, lang)
             .or_else(|| next.map(|next| next_lesson_action(host, next, lang)))
@@ -548,21 +545,21 @@ fn secondary_buttons(
     });
     // After reaching a goal, the reader can watch how it happens.
     let replay = snapshot.goal.as_ref().filter(|trial| trial.is_reached() && !snapshot.playing).map(|_| {
-        html! { <button key="replay" class="btn" type="button" onclick={act(Action::Replay)}>{ words::WATCH_IT_HAPPEN.get(lang) }</button> }
+        html! { <button key="replay" class="btn" type="button" onclick={host.perform_on_click(Playback::Replay.into())}>{ words::WATCH_IT_HAPPEN.get(lang) }</button> }
     });
     // During that replay, the main button steps to the next event, and this one continues the lesson.
     let past = snapshot.goal.as_ref().filter(|trial| trial.is_reached() && !trial.is_last && snapshot.playing && !snapshot.is_replaying_goal).map(|_| {
         let host = host.clone();
         let onclick = Callback::from(move |_: MouseEvent| {
-            host.dispatch(Action::Pause);
-            host.dispatch(Action::Tell(1));
+            host.perform(Playback::Pause);
+            host.perform(Playback::Tell(1));
         });
         html! { <button key="past" class="btn" type="button" {onclick}>{ words::GOAL_ON.get(lang) }</button> }
     });
     // The story does not describe an edited run, so offer a way back to it, unless that would discard the user's code.
     let has_same_code = host.read(|session| session.scenario().script() == session.opened().script());
     let back = (snapshot.has_left_story && has_same_code).then(|| {
-        html! { <button key="back" class="btn" type="button" onclick={act(Action::Revert)}>{ words::BACK_TO_LESSON.get(lang) }</button> }
+        html! { <button key="back" class="btn" type="button" onclick={host.perform_on_click(History::Revert.into())}>{ words::BACK_TO_LESSON.get(lang) }</button> }
     });
     // Undo also leaves a counterexample that a search has opened.
     let is_found = |session: &Session| {
@@ -573,14 +570,14 @@ fn secondary_buttons(
     // If the table of changes is shown, each edit already has its own undo button.
     let undo = (snapshot.goal.is_none() && !(snapshot.has_changes_table && snapshot.has_left_story) && host.read(|session| session.is_edited() || is_found(session))).then(|| {
         let name = words::UNDO.get(lang);
-        html! { <button key="undo" class="btn icon-only" type="button" aria-label={name} title={name} onclick={act(Action::Undo)}>{ icon(Icon::Undo) }</button> }
+        html! { <button key="undo" class="btn icon-only" type="button" aria-label={name} title={name} onclick={host.perform_on_click(History::Undo.into())}>{ icon(Icon::Undo) }</button> }
     });
     let before = (snapshot.goal.is_none() && snapshot.cluster_failure_verdict.is_none() && headlined.is_none() && snapshot.narration.as_ref().is_some_and(|narration| narration.place > 0)).then(|| {
-        html! { <button key="before" class="btn" type="button" onclick={act(Action::Tell(-1))}>{ words::WATCH_BACK.get(lang) }</button> }
+        html! { <button key="before" class="btn" type="button" onclick={host.perform_on_click(Playback::Tell(-1).into())}>{ words::WATCH_BACK.get(lang) }</button> }
     });
     let pause = snapshot.playing.then(|| {
         let name = words::WATCH_PAUSE.get(lang);
-        html! { <button key="pause" class="btn icon-only pause" type="button" aria-label={name} title={name} onclick={act(Action::Pause)}>{ icon(Icon::Pause) }</button> }
+        html! { <button key="pause" class="btn icon-only pause" type="button" aria-label={name} title={name} onclick={host.perform_on_click(Playback::Pause.into())}>{ icon(Icon::Pause) }</button> }
     });
     [undo, before, pause, past, back, replay, on]
 }

@@ -4,7 +4,7 @@ use super::{CliError, print_diagnostic, source};
 use crate::ask::Run;
 use crate::model::{Lang, said};
 use crate::scenario::{Scenario, original_from_link};
-use crate::session::{Action, Session};
+use crate::session::{Open, Session};
 use crate::tell::{Narration, reading_ms};
 use std::io::Write;
 
@@ -44,7 +44,7 @@ fn print_answer(
     out: &mut impl Write,
 ) -> Result<bool, CliError> {
     let mut session = Session::new(edited.without_annotations(), None);
-    session.apply(Action::MadeFrom(Box::new(original)));
+    session.perform(Open::MadeFrom(Box::new(original)).into()).expect("only edits are rejected");
     session.compute_to_completion();
     let Some(changed) = session.what_changed() else { return Ok(false) };
     let (cause, names) = (&changed.cause, edited.names(lang));

@@ -2,7 +2,7 @@
 
 use super::changes::UndoEntry;
 use super::narrator::{ActiveGoal, GoalProgress};
-use super::{Edit, Session, without_borrowed_annotations};
+use super::{Applied, Rejected, Session, TextEdit, without_borrowed_annotations};
 use crate::model::{Lang, NoticeLevel, Text};
 use crate::scenario::{
     CAPTION_CHARS_MAX, Goal, LocalizedText, Question, ReaderTask, Scenario, Solution, StoryChecker,
@@ -201,17 +201,20 @@ impl Session {
 
     /// Saves the recorded edits as the goal's solution and restores the scenario. Readers may then edit the fields
     /// that the solution changes, and any others that the author has allowed.
-    pub(super) fn save_solution(&mut self) {
+    pub(super) fn save_solution(&mut self) -> Result<Applied, Rejected> {
         let copy = Rc::clone(&self.scenario);
-        let Some(ActiveGoal { scenario, step_index, .. }) = self.stop_recording() else { return };
+        let Some(ActiveGoal { scenario, step_index, .. }) = self.stop_recording() else {
+            return Ok(Applied::Unchanged);
+        };
         let mut story = scenario.story.clone();
         if let Some(ReaderTask::Reach(goal)) =
             story.get_mut(step_index).map(|step_index| &mut step_index.task)
             && let Some(solution) = Solution::between(&scenario, &copy)
         {
             goal.solution = solution.allowing_all_of(&goal.solution.extra_allowed_fields());
-            self.edit(&Edit::Story(story), None);
+            return self.edit_text(&TextEdit::Story(story), None);
         }
+        Ok(Applied::Done)
     }
 
     /// Stops recording a goal's solution, and restores the scenario and the undo and redo stacks from before the

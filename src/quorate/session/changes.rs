@@ -1,11 +1,12 @@
-//! Applies edits to the session's scenario, and implements undo and redo.
+//! The rules that all edits to the session's scenario share, and undo and redo.
 
-use super::edit::PlayheadContext;
 use super::live::LiveState;
 use super::narrator::ActiveGoal;
-use super::{DisplayedRun, Edit, Selection, Session, Side, fork};
-use crate::model::{COPIES, Time};
+use super::reconcile::apply_and_reconcile;
+use super::{Applied, DisplayedRun, GestureId, Rejected, Selection, Session, Side, fork};
+use crate::model::Time;
 use crate::scenario::Scenario;
+use crate::sim::InFlightMessage;
 use std::rc::Rc;
 
 /// The maximum number of entries on the undo stack.
@@ -43,56 +44,38 @@ pub(super) enum EditScope {
     NodesOrProtocol,
 }
 
-impl EditScope {
-    const fn from_edit(edit: &Edit) -> Self {
-        if edit.is_text_only() {
-            Self::TextOnly
-        } else if edit.applies_at_playhead() {
-            Self::FromPlayhead
-        } else if matches!(edit, Edit::Nodes(_) | Edit::Protocol(_)) {
-            Self::NodesOrProtocol
-        } else {
-            Self::WholeRun
-        }
-    }
+/// The state at the playhead, where an edit takes effect.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct PlayheadContext<'a> {
+    /// The time at which the edit takes effect, which is after all displayed events.
+    pub(super) at: Time,
+    pub(super) messages_in_flight: &'a [InFlightMessage],
 }
 
 impl Session {
-    pub(super) fn edit(&mut self, edit: &Edit, gesture: Option<u32>) {
-        let focus = self.focused_side;
-        let copies = if let Edit::Quorums(None) = edit { self.edit_to_restore_copy_count() } else { None };
-        let is_past =
-            |name| self.are_actions_live() && self.frame().flights.iter().all(|flight| flight.name() != name);
-        let scope = if matches!(edit, Edit::Touch(name, _) if is_past(*name)) {
-            EditScope::WholeRun
-        } else {
-            EditScope::from_edit(edit)
-        };
-        let is_made = self.try_edit_with(scope, gesture, |before, now| {
-            let scenario = edit.applied_to(before, focus, now)?;
-            copies.and_then(|copies| copies.applied_to(&scenario, focus, now)).or(Some(scenario))
-        });
-        if is_made && matches!(edit, Edit::AddFault(_) | Edit::Break(..)) {
-            self.select_last_fault();
-        }
-    }
-
-    pub(super) fn select_last_fault(&mut self) {
-        self.selection =
-            Selection::Fault(fork::faults_on_side(&self.scenario, self.focused_side).len().saturating_sub(1));
+    /// Edits the focused run in place. `apply` returns whether it has changed anything.
+    pub(super) fn edit_focused_side(
+        &mut self,
+        scope: EditScope,
+        gesture: Option<GestureId>,
+        apply: &dyn Fn(&mut Scenario, &PlayheadContext<'_>) -> bool,
+    ) -> Result<Applied, Rejected> {
+        let side = Some(self.focused_side);
+        self.try_edit_with(scope, gesture, |before, now| {
+            apply_and_reconcile(before, side, false, |scenario| apply(scenario, now))
+        })
     }
 
     /// Replaces the scenario with the result of `make`, unless a recording, a goal or the session's restrictions
-    /// forbid the edit. Returns whether the scenario changed.
+    /// forbid the edit.
     pub(super) fn try_edit_with(
         &mut self,
         scope: EditScope,
-        gesture: Option<u32>,
+        gesture: Option<GestureId>,
         make: impl FnOnce(&Scenario, &PlayheadContext<'_>) -> Option<Scenario>,
-    ) -> bool {
+    ) -> Result<Applied, Rejected> {
         if self.plays_recording() {
-            self.rejected_field = Some("recording");
-            return false;
+            return Err(Rejected::Locked("recording"));
         }
         if scope == EditScope::TextOnly {
             // A text edit applies to the lesson, not to the reader's attempt at a goal.
@@ -105,26 +88,24 @@ impl Session {
         let until_now = self.live.as_ref().map(|live| live.with_played_duration(before));
         let before = until_now.as_ref().unwrap_or(before);
         let now = PlayheadContext { at: self.next_action_time(), messages_in_flight: &self.frame().flights };
-        let Some(scenario) = make(before, &now) else { return false };
+        let Some(scenario) = make(before, &now) else { return Ok(Applied::Unchanged) };
         if scope == EditScope::FromPlayhead {
             // The playhead moves on so that the effect is visible.
             self.playback.target_time = now.at;
         }
-        self.rejected_field = self.allowed_fields().and_then(|may| before.changed_beside(&may, &scenario));
-        if self.rejected_field.is_some() {
-            return false;
+        if let Some(field) = self.allowed_fields().and_then(|may| before.changed_beside(&may, &scenario)) {
+            return Err(Rejected::Locked(field));
         }
         if let Some(task) = &mut self.active_goal {
             task.has_unseen_edit = scope == EditScope::FromPlayhead;
-            self.rejected_field = task.changed_locked_field(&scenario);
-            if self.rejected_field.is_some() {
-                return false;
+            if let Some(field) = task.changed_locked_field(&scenario) {
+                return Err(Rejected::Locked(field));
             }
         }
-        if scope == EditScope::NodesOrProtocol {
-            self.removed_action_count =
-                self.scenario.manual_actions.len().saturating_sub(scenario.manual_actions.len());
-        }
+        let applied = match self.scenario.manual_actions.len().saturating_sub(scenario.manual_actions.len()) {
+            removed @ 1.. if scope == EditScope::NodesOrProtocol => Applied::RemovedActions(removed),
+            _ => Applied::Done,
+        };
         let scenario = self.finalize_live_edit(scope, scenario);
         let scenario = self.mark_edited(scope, scenario);
         if scope == EditScope::Parameter {
@@ -138,21 +119,7 @@ impl Session {
             last.side =
                 fork::changed_side(&last.scenario, &self.scenario).filter(|_| scope != EditScope::TextOnly);
         }
-        true
-    }
-
-    /// Returns the edit that restores the number of copies from before a quorum system raised it to one per node.
-    /// Returns `None` if the protocol has no such setting, or the scenario has always had a quorum system.
-    fn edit_to_restore_copy_count(&self) -> Option<Edit> {
-        let earlier =
-            self.undo.iter().rev().take_while(|state| Rc::ptr_eq(&state.original, &self.opened_scenario));
-        let mut sides = earlier.map(|state| &state.scenario).chain([&self.opened_scenario]).map(|scenario| {
-            let second = scenario.beside.as_ref().filter(|_| self.focused_side == Side::Second);
-            second
-                .map_or((&scenario.quorums, &scenario.settings), |second| (&second.quorums, &second.settings))
-        });
-        let (_, settings) = sides.find(|(quorums, _)| quorums.is_none())?;
-        Some(Edit::Setting(COPIES, settings.get(COPIES)?))
+        Ok(applied)
     }
 
     /// Returns the time at which an action made now takes effect, which is after all displayed events. Faults are
@@ -188,7 +155,7 @@ impl Session {
         Some(scenario)
     }
 
-    pub(super) fn commit_change(&mut self, scenario: Rc<Scenario>, gesture: Option<u32>) {
+    pub(super) fn commit_change(&mut self, scenario: Rc<Scenario>, gesture: Option<GestureId>) {
         self.restore_playhead_if_original(&scenario);
         self.commit_scoped_change(EditScope::WholeRun, scenario, gesture);
     }
@@ -209,7 +176,7 @@ impl Session {
         }
     }
 
-    fn commit_scoped_change(&mut self, scope: EditScope, scenario: Rc<Scenario>, gesture: Option<u32>) {
+    fn commit_scoped_change(&mut self, scope: EditScope, scenario: Rc<Scenario>, gesture: Option<GestureId>) {
         let same_gesture = gesture.is_some() && gesture == self.last_gesture_id;
         self.last_gesture_id = gesture;
         self.prepare_comparison(scope == EditScope::Parameter);

@@ -1,21 +1,22 @@
-//! Actions on the diagram that no single [`Edit`] can express: renaming a node, repartitioning the network and
+//! Actions on the diagram that no single [`FaultEdit`] can express: renaming a node, repartitioning the network and
 //! repairing links.
 
-use super::{Edit, Session, fork};
+use super::{Applied, FaultEdit, Rejected, Session, fork};
 use crate::model::{NodeId, NodeSet};
-use crate::scenario::InputError;
 use crate::sim::{Fault, FaultKind};
 use std::rc::Rc;
 
 impl Session {
-    pub(super) fn rename_node(&mut self, node: NodeId, name: &str) -> Result<(), InputError> {
-        let named = self.scenario.with_name(node, name)?;
+    pub(super) fn rename_node(&mut self, node: NodeId, name: &str) -> Result<Applied, Rejected> {
+        let named = self.scenario.with_name(node, name).map_err(Rejected::InvalidName)?;
         if !self.may_rename() {
-            self.rejected_field = Some("names");
-        } else if named != *self.scenario {
-            self.commit_change(Rc::new(named.named_after(&self.opened_scenario)), None);
+            return Err(Rejected::Locked("names"));
         }
-        Ok(())
+        if named == *self.scenario {
+            return Ok(Applied::Unchanged);
+        }
+        self.commit_change(Rc::new(named.named_after(&self.opened_scenario)), None);
+        Ok(Applied::Done)
     }
 
     /// Returns whether nodes may be renamed. They may not be in a recording, during a goal, or if edits are restricted.
@@ -45,7 +46,7 @@ impl Session {
     /// links are unaffected. If the two sets cover all nodes and `one` is a side of a partition, it joins the
     /// largest other side.
     #[must_use]
-    pub fn edits_to_repair_links(&self, one: NodeSet, other: NodeSet) -> Vec<Edit> {
+    pub fn edits_to_repair_links(&self, one: NodeSet, other: NodeSet) -> Vec<FaultEdit> {
         let all = NodeSet::full(self.scenario.instances());
         let others = |links: (NodeSet, NodeSet)| {
             let replacements = subtract_links(subtract_links(vec![links], one, other), other, one);
@@ -79,7 +80,7 @@ impl Session {
     /// Returns the edits that heal the displayed partition. They end the active partition faults or, if there are
     /// none, the link cuts.
     #[must_use]
-    pub fn edits_to_heal_partition(&self) -> Vec<Edit> {
+    pub fn edits_to_heal_partition(&self) -> Vec<FaultEdit> {
         let partitions = self.edits_to_partition(NodeSet::EMPTY);
         let cuts = || self.edits_to_end_faults(|kind| matches!(kind, FaultKind::Cut { .. }).then(Vec::new));
         if partitions.is_empty() { cuts() } else { partitions }
@@ -88,27 +89,27 @@ impl Session {
     /// Returns the edits that end all active network faults.
     #[doc(hidden)]
     #[must_use]
-    pub fn edits_to_repair_network(&self) -> Vec<Edit> {
+    pub fn edits_to_repair_network(&self) -> Vec<FaultEdit> {
         self.edits_to_end_faults(|kind| kind.affects_network().then(Vec::new))
     }
 
     /// Returns the edits that end the active stalls of a node's disk.
     #[doc(hidden)]
     #[must_use]
-    pub fn repairing_disk(&self, node: NodeId) -> Vec<Edit> {
+    pub fn repairing_disk(&self, node: NodeId) -> Vec<FaultEdit> {
         self.edits_to_end_faults(|kind| (*kind == FaultKind::DiskStall { node }).then(Vec::new))
     }
 
     /// Returns the edits that partition `side` from the other nodes from the playhead on, replacing any active
     /// partition.
     #[must_use]
-    pub fn edits_to_partition(&self, side: NodeSet) -> Vec<Edit> {
+    pub fn edits_to_partition(&self, side: NodeSet) -> Vec<FaultEdit> {
         let mut edits =
             self.edits_to_end_faults(|kind| matches!(kind, FaultKind::Partition { .. }).then(Vec::new));
         let others = NodeSet::full(self.scenario.instances()).minus(side);
         if !side.is_empty() && !others.is_empty() {
             let smaller = if side.len() <= others.len() { side } else { others };
-            edits.push(Edit::Break(FaultKind::Partition { groups: vec![smaller] }, Edit::FOR_GOOD));
+            edits.push(FaultEdit::permanent(FaultKind::Partition { groups: vec![smaller] }));
         }
         edits
     }
@@ -116,7 +117,10 @@ impl Session {
     /// Returns the edits that end each active fault for which `replacements` returns `Some`, and start the returned
     /// faults instead. A fault that starts exactly at the playhead is removed. Faults are edited in reverse order
     /// so that their indices stay valid.
-    fn edits_to_end_faults(&self, replacements: impl Fn(&FaultKind) -> Option<Vec<FaultKind>>) -> Vec<Edit> {
+    fn edits_to_end_faults(
+        &self,
+        replacements: impl Fn(&FaultKind) -> Option<Vec<FaultKind>>,
+    ) -> Vec<FaultEdit> {
         let (at, mut edits) = (self.frame().at, Vec::new());
         for (index, fault) in fork::faults_on_side(&self.scenario, self.focused_side).iter().enumerate().rev()
         {
@@ -124,10 +128,10 @@ impl Session {
             let is_present = fault.enabled && fault.lasts_at(at);
             let Some(replacements) = replacements(kind).filter(|_| is_present) else { continue };
             edits.push(match from < at {
-                true => Edit::SetFault(index, fault.with_end(Some(at))),
-                false => Edit::RemoveFault(index),
+                true => FaultEdit::Set(index, fault.with_end(Some(at))),
+                false => FaultEdit::Remove(index),
             });
-            edits.extend(replacements.into_iter().map(|kind| Edit::AddFault(Fault::new(kind, at, until))));
+            edits.extend(replacements.into_iter().map(|kind| FaultEdit::Add(Fault::new(kind, at, until))));
         }
         edits
     }

@@ -9,16 +9,15 @@
 
 crate::model::translations!(crate::session);
 
-mod action;
 mod author;
 mod bounds;
 mod changes;
+mod command;
 mod compute;
 mod diagram_edits;
 mod displayed_run;
 mod edit;
 mod fork;
-mod intent;
 mod live;
 mod move_action;
 mod narration;
@@ -27,6 +26,7 @@ mod navigation;
 mod nodes;
 mod original;
 mod parameters;
+mod perform;
 mod playback;
 mod reconcile;
 mod script;
@@ -37,25 +37,22 @@ mod tests;
 mod topology_edit;
 mod variant;
 
-pub use action::Action;
 pub use author::{StoryProblems, StoryStepKind};
+pub use command::{Applied, Command, GestureId, History, Lesson, Open, Playback, Rejected, Sandbox};
 pub use compute::{SessionLoader, WallClock};
 pub use displayed_run::{DisplayedRun, Side};
-pub use edit::{Edit, MessageAction};
-pub use intent::Intent;
-#[doc(hidden)]
-pub use live::LiveIntent;
+pub use edit::{Edit, FaultEdit, ManualEdit, MessageAction, SetupEdit, TextEdit, VotesEdit};
 #[doc(hidden)]
 pub use narration::register_narration;
 pub use narrator::{GoalProgress, NarrationView, QuestionResponse};
 #[doc(hidden)]
 pub use original::WhatChanged;
-pub use playback::{Playback, Speed};
+pub use perform::register_editors;
+pub use playback::{PlaybackState, Speed};
 #[doc(hidden)]
 pub use reconcile::fill;
 pub use selection::Selection;
-#[doc(hidden)]
-pub use state::StateEditorAction;
+pub use state::StateEdit;
 pub use topology_edit::TopologyEdit;
 pub use variant::{with_variant_title, without_borrowed_annotations};
 
@@ -99,7 +96,7 @@ pub struct Session {
     opened_scenario: Rc<Scenario>,
     undo: Vec<UndoEntry>,
     redo: Vec<UndoEntry>,
-    last_gesture_id: Option<u32>,
+    last_gesture_id: Option<GestureId>,
     first_run: DisplayedRun,
     second_run: Option<DisplayedRun>,
     live: Option<LiveState>,
@@ -109,7 +106,7 @@ pub struct Session {
     /// The wall clock that limits how long an action computes synchronously. It never affects the final result.
     clock: WallClock,
     focused_side: Side,
-    playback: Playback,
+    playback: PlaybackState,
     /// The seek in progress, if its target was too far away to reach in one call.
     pending_seek: Option<navigation::PendingSeek>,
     /// The actions that wait until the runs are computed.
@@ -120,10 +117,6 @@ pub struct Session {
     /// Whether an author is editing the lesson, in which case its story is narrated for an edited run too.
     is_authoring: bool,
     goal_progress: Option<GoalProgress>,
-    /// The locked field that the last edit tried to change, if any.
-    rejected_field: Option<&'static str>,
-    /// The number of manual actions that the last edit removed because their targets no longer exist.
-    removed_action_count: usize,
     /// The scenario fields that may be edited, or `None` if all may be.
     editable_fields: Option<Vec<&'static str>>,
     comparisons: original::Comparisons,
@@ -169,15 +162,13 @@ impl Session {
             is_in_present_mode: false,
             clock,
             focused_side: Side::First,
-            playback: Playback::default(),
+            playback: PlaybackState::default(),
             pending_seek: None,
             deferred_actions: Vec::new(),
             narrator: Narrator::default(),
             active_goal: None,
             is_authoring: false,
             goal_progress: None,
-            rejected_field: None,
-            removed_action_count: 0,
             editable_fields: None,
             comparisons: original::Comparisons::default(),
             playhead_before_edit: None,
@@ -355,21 +346,9 @@ impl Session {
         self.scenario.recording.is_some()
     }
 
-    /// Returns and clears the name of the field that the last edit was not allowed to change, because the goal or
-    /// the session locks it.
-    pub fn take_rejected_field(&mut self) -> Option<&'static str> {
-        self.rejected_field.take()
-    }
-
-    /// Returns and resets the number of manual actions that the last edit removed because their targets no longer
-    /// exist.
-    pub const fn take_removed_action_count(&mut self) -> usize {
-        std::mem::replace(&mut self.removed_action_count, 0)
-    }
-
     /// Whether the run is playing, and how fast.
     #[must_use]
-    pub const fn playback(&self) -> &Playback {
+    pub const fn playback(&self) -> &PlaybackState {
         &self.playback
     }
 
@@ -396,151 +375,6 @@ impl Session {
     #[must_use]
     pub fn is_large(&self) -> bool {
         self.displayed_runs().any(|displayed| !is_short(displayed.run()))
-    }
-
-    fn perform_action(&mut self, action: Action) {
-        match self.try_playback_action(action) {
-            Some(Action::Edit(edit, gesture)) => self.edit(&edit, gesture),
-            Some(Action::Open(scenario, at)) => self.open(*scenario, at),
-            Some(Action::Ask(topic)) => {
-                (self.explanation, self.pending_explanation, self.explain_fn) =
-                    (None, Some(topic), TopicExplanation::of);
-                self.maybe_compute_explanation();
-            }
-            Some(Action::Write(begins)) => {
-                if begins {
-                    self.return_to_lesson();
-                }
-                self.is_authoring = begins;
-                self.update_displayed_annotations();
-            }
-            Some(Action::Record(story_step)) => self.start_recording_solution(story_step),
-            Some(Action::RecordOn(story_step)) => self.resume_recording_solution(story_step),
-            Some(Action::KeepSolution(true)) => self.save_solution(),
-            Some(Action::KeepSolution(false)) => drop(self.stop_recording()),
-            Some(Action::Retell) => self.restart_story(),
-            Some(Action::Undo) if self.interrupted_lesson.is_some() && self.undo.len() <= 1 => {
-                self.return_to_lesson()
-            }
-            Some(Action::Revert) if self.interrupted_lesson.is_some() => self.return_to_lesson(),
-            Some(Action::Undo) => self.undo_or_redo(true),
-            Some(Action::Redo) => self.undo_or_redo(false),
-            Some(Action::Revert) if self.active_goal.is_some() => self.revert_goal_edits(),
-            Some(Action::Revert) if self.is_edited() => {
-                self.commit_change(self.scenario_before_what_if(), None)
-            }
-            Some(Action::MadeFrom(original)) => self.set_original(*original),
-            Some(Action::Try(story_step)) => self.resume_goal(story_step),
-            Some(Action::Solve) => self.apply_goal_solution(),
-            Some(_) | None => {}
-        }
-    }
-
-    /// Performs `action` if it is needed for watching a run. Any other action is returned unhandled, because the
-    /// page loads its code later.
-    pub fn try_playback_action(&mut self, action: Action) -> Option<Action> {
-        if !self.leave_state_editor_for(&action) {
-            return None;
-        }
-        // Moving the playhead cancels the replay that demonstrates a reached goal.
-        if matches!(action, Action::Seek(_) | Action::SeekPast(_) | Action::Tell(..0))
-            && self.is_playing_to_goal()
-        {
-            (self.playback.playing, self.playback.play_to_goal) = (false, None);
-        }
-        if matches!(action, Action::Toggle | Action::Play | Action::Tell(_) | Action::Seek(_)) {
-            self.comparisons.is_narrated = self.playback.playing || !matches!(action, Action::Seek(_));
-        }
-        match action {
-            Action::Toggle if self.playback.playing => self.set_playing(false),
-            Action::Toggle | Action::Play => self.play(),
-            Action::Pause => {
-                self.narrator.pause();
-                self.set_playing(false);
-            }
-            Action::Tell(by) if self.is_live() => self.step(by),
-            Action::Step(by) => {
-                self.step(by);
-                self.finish_user_seek();
-            }
-            Action::Jump(by) => {
-                self.jump_to_notable_event(by);
-                self.finish_user_seek();
-            }
-            Action::Seek(at) => {
-                self.seek(if self.is_live() { at.min(self.seekable_end()) } else { at });
-                self.finish_user_seek();
-            }
-            Action::SeekPast(at) => {
-                self.extend_runs_past(self.clamp_to_run(at));
-                self.seek(at);
-                self.sync_narrator();
-            }
-            Action::SeekRecord(record) => {
-                self.playback.playing = false;
-                self.move_playhead(RunPosition::Event(self.run().trace().event_of(record)));
-                self.finish_user_seek();
-            }
-            Action::Tell(by) => self.navigate_narration(by),
-            Action::Replay => {
-                self.seek(self.time_before_divergence());
-                self.finish_user_seek();
-                let (narrator, displayed) = self.narrator_and_run_mut();
-                narrator.restart_caption_timer(&displayed.scenario, &*displayed.run);
-                self.play();
-            }
-            Action::LeaveGoal if self.active_goal.is_some() => self.return_from_goal_to_story(),
-            Action::LeaveGoal => {}
-            Action::Answer(choice) => {
-                let (narrator, displayed) = self.narrator_and_run_mut();
-                // At the end, playing would start over before the explanation is read.
-                if narrator.record_answer(&displayed.scenario, QuestionResponse::Given(choice))
-                    && !self.is_at_end()
-                {
-                    self.play();
-                }
-            }
-            Action::Read(reader) => {
-                let other = self.narrator.reader.answers != reader.answers;
-                self.narrator.reader = reader;
-                if other {
-                    self.rebuild_narration();
-                    self.playback.playing &= !self.is_asked();
-                }
-            }
-            Action::SetSpeed(speed) => self.playback.set_speed(speed),
-            Action::Edit(..)
-            | Action::Open(..)
-            | Action::Ask(_)
-            | Action::Write(_)
-            | Action::Record(_)
-            | Action::RecordOn(_)
-            | Action::KeepSolution(_)
-            | Action::Retell
-            | Action::Undo
-            | Action::Redo
-            | Action::Revert
-            | Action::MadeFrom(_)
-            | Action::Try(_)
-            | Action::Solve => return Some(action),
-            Action::Check => self.rerun_with_checks(),
-            Action::Select(selection) => self.select(selection),
-            Action::Look(side) => self.set_focus(side),
-        }
-        None
-    }
-
-    /// Pauses, leaves the active goal, and moves the playhead to the current narration step once the run is computed.
-    fn return_from_goal_to_story(&mut self) {
-        self.playback.playing = false;
-        self.leave_goal();
-        self.when_computed(|session| {
-            let (narrator, displayed) = session.narrator_and_run_mut();
-            if let Some(to) = narrator.move_by(0, displayed) {
-                narrator.caption_remaining_ms = 0.0;
-                session.move_playhead(to);
-            }
-        });
     }
 
     /// Advances the session by `wall_ms` of wall-clock time. It computes while `in_time` returns true, and then

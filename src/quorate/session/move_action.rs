@@ -1,7 +1,9 @@
 //! Moves a manual action along the timeline.
 
 use super::changes::EditScope;
-use super::{Edit, Session, Side};
+use super::edit::add_manual_action;
+use super::reconcile::apply_and_reconcile;
+use super::{Applied, GestureId, Rejected, Session, Side};
 use crate::model::{Span, Time};
 use crate::sim::{ManualAction, MessageName, MessageSelector, Record, RecordKind};
 
@@ -15,15 +17,17 @@ impl Session {
         action: &ManualAction,
         by: i64,
         is_step: bool,
-        gesture: u32,
-    ) {
+        gesture: Option<GestureId>,
+    ) -> Result<Applied, Rejected> {
         let end = self.run().end().0;
         // Whole milliseconds are easier to read.
         let shift = |from: u64| (from.saturating_add_signed(by).min(end) + 500) / 1_000 * 1_000;
         let mut moved = *action;
         match &mut moved {
             ManualAction::Drop { message, at } => {
-                let Some((name, sent)) = self.find_drop_target(*message, *at, by, is_step) else { return };
+                let Some((name, sent)) = self.find_drop_target(*message, *at, by, is_step) else {
+                    return Ok(Applied::Unchanged);
+                };
                 if *message != MessageSelector::Named(name) {
                     (*message, *at) = (name.into(), sent);
                 }
@@ -32,22 +36,24 @@ impl Session {
             // Move the end of a hold, because a later start would miss the message. A permanent hold gets an end.
             ManualAction::Hold { at, until, .. } => match Time(shift(until.unwrap_or(*at).0)) {
                 end if end > *at => *until = Some(end),
-                _ => return,
+                _ => return Ok(Applied::Unchanged),
             },
             ManualAction::Deliver { at, .. }
             | ManualAction::Timeout { at, .. }
             | ManualAction::PutOff { at, .. }
             | ManualAction::Propose { at, .. } => *at = Time(shift(at.0)),
         }
-        let (edit, focus) = (Edit::Intervene(moved), self.focused_side);
-        self.try_edit_with(EditScope::WholeRun, Some(gesture), |before, now| {
-            let mut scenario = edit.applied_to(before, focus, now)?;
+        let focus = self.focused_side;
+        self.try_edit_with(EditScope::WholeRun, gesture, |before, _| {
+            let mut scenario = apply_and_reconcile(before, Some(focus), false, |scenario| {
+                add_manual_action(scenario, &moved)
+            })?;
             let second = scenario.beside.as_mut().filter(|_| focus == Side::Second);
             let actions = second.map_or(&mut scenario.manual_actions, |second| &mut second.manual_actions);
             // The new action was appended, so this moves it into the old action's position.
             (index + 1 < actions.len()).then(|| actions.swap_remove(index))?;
             (scenario != *before).then_some(scenario)
-        });
+        })
     }
 
     /// Finds the message that a manual drop affects after being dragged along the timeline, and its send time. It

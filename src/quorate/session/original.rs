@@ -8,15 +8,13 @@
 //! later frames than the comparison, so that it does not slow down a drag.
 
 use super::changes::EditScope;
-use super::edit::PlayheadContext;
-use super::reconcile::apply_and_reconcile;
-use super::{Action, DisplayedRun, Edit, Selection, Session, Side, WORK_PER_SLICE};
+use super::{Applied, DisplayedRun, History, Rejected, Selection, Session, SetupEdit, Side, WORK_PER_SLICE};
 use crate::cause::{self, Cause};
 use crate::explain::{Luck, RunComparison};
 use crate::model::sliced::SlicedComputation;
 use crate::model::{Lang, Time};
 use crate::scenario::{
-    InputError, LocalizedText, Parameter, Scenario, ScenarioDifference, View, from_json, is_short, to_json,
+    LocalizedText, Parameter, Scenario, ScenarioDifference, View, from_json, is_short, to_json,
 };
 use crate::sim::{Progress, SimulatedRun};
 use crate::verdict::{RunSummary, ServiceStatus};
@@ -341,11 +339,7 @@ impl Session {
         edited: &Scenario,
     ) -> Option<(Scenario, Vec<ScenarioDifference>)> {
         let original = self.with_pinned_thresholds(original);
-        let resized = Edit::Nodes(edited.weights.len()).applied_to(
-            &original,
-            Side::First,
-            &PlayheadContext { at: Time(0), messages_in_flight: &[] },
-        );
+        let resized = SetupEdit::Nodes(edited.weights.len()).applied_to(&original, Side::First);
         let mut edits = Vec::from_iter(resized.is_some().then_some(ScenarioDifference::Nodes));
         let original = resized.unwrap_or(original);
         edits.extend(ScenarioDifference::find_all(&original, edited));
@@ -358,37 +352,36 @@ impl Session {
     }
 
     /// Reverts one edit to the focused run, if that edit is still present.
-    pub(super) fn revert(&mut self, edit: ScenarioDifference) -> Result<(), InputError> {
+    pub(super) fn revert(&mut self, edit: ScenarioDifference) -> Result<Applied, Rejected> {
         let known = self.comparisons.baseline_runs[self.focused_side as usize].as_ref();
         let found = known.and_then(|known| self.diff_scenarios(&known.scenario, &self.focused().scenario));
-        let Some((original, edits)) = found.filter(|(_, edits)| edits.contains(&edit)) else { return Ok(()) };
-        let (focus, mut reverted) = (self.focused_side, self.focused().scenario.without_annotations());
+        let Some((original, edits)) = found.filter(|(_, edits)| edits.contains(&edit)) else {
+            return Ok(Applied::Unchanged);
+        };
+        let mut reverted = self.focused().scenario.without_annotations();
         if edits == [ScenarioDifference::Nodes]
             && self.second_run.is_none()
             && self.editable_fields.is_none()
             && !self.is_live()
         {
             // This also brings back the faults and weights of nodes that were removed.
-            self.perform_action(Action::Revert);
+            self.perform_history(History::Revert)
         } else if edit == ScenarioDifference::Nodes {
-            self.edit(&Edit::Nodes(self.baseline().unwrap_or(self.origin()).weights.len()), None);
+            self.edit_setup(&SetupEdit::Nodes(self.baseline().unwrap_or(self.origin()).weights.len()), None)
         } else if let ScenarioDifference::Weight(node) = edit {
-            self.set_parameter(
+            self.set_for_whole_run(
                 Parameter::Weight(node),
                 original.weights.get(node.index()).map_or(1, |weight| (*weight).into()),
                 None,
-            );
+            )
         } else {
             edit.revert(&original, &mut reverted);
-            from_json(&to_json(&reverted))?;
-            self.try_edit_with(EditScope::Parameter, None, |before, _| {
-                apply_and_reconcile(before, Some(focus), false, |scenario| {
-                    edit.revert(&original, scenario);
-                    true
-                })
-            });
+            from_json(&to_json(&reverted)).map_err(Rejected::Invalid)?;
+            self.edit_focused_side(EditScope::Parameter, None, &|scenario, _| {
+                edit.revert(&original, scenario);
+                true
+            })
         }
-        Ok(())
     }
 }
 

@@ -1,40 +1,92 @@
 //! Sets a scenario parameter: a weight, a threshold, a setting or a fault time.
 
 use super::changes::EditScope;
-use super::reconcile::apply_and_reconcile;
-use super::{Edit, Session};
+use super::{Applied, GestureId, Rejected, Session};
 use crate::model::NodeId;
 use crate::scenario::{Parameter, Scenario};
+use std::rc::Rc;
 
 impl Session {
-    pub(super) fn set_parameter(&mut self, parameter: Parameter, value: u64, gesture: Option<u32>) {
+    /// Returns whether setting a parameter is a live action rather than a what-if. In the Details view, where the reader
+    /// cannot answer, it never is.
+    #[must_use]
+    pub fn is_live_parameter(&self, parameter: Parameter) -> bool {
+        matches!(parameter, Parameter::Weight(_) | Parameter::Threshold(_))
+            && self.narrator.reader.answers
+            && self.are_votes_live()
+    }
+
+    /// Returns the scenario that has the displayed value of a parameter.
+    #[must_use]
+    pub fn scenario_for(&self, parameter: Parameter) -> Rc<Scenario> {
+        match self.is_live_parameter(parameter) {
+            true => self.scenario_for_votes(),
+            false => Rc::clone(self.focused().scenario()),
+        }
+    }
+
+    pub(super) fn adjust_parameter(
+        &mut self,
+        parameter: Parameter,
+        by: i64,
+        gesture: Option<GestureId>,
+    ) -> Result<Applied, Rejected> {
+        let Some(value) = parameter.value(&self.scenario_for(parameter)) else {
+            return Ok(Applied::Unchanged);
+        };
+        // Quick presses make one live change. In a what-if, each press has an answer of its own.
+        let gesture = gesture.filter(|_| self.is_live_parameter(parameter));
+        self.set_parameter(parameter, value.saturating_add_signed(by), gesture)
+    }
+
+    pub(super) fn set_parameter(
+        &mut self,
+        parameter: Parameter,
+        requested: u64,
+        gesture: Option<GestureId>,
+    ) -> Result<Applied, Rejected> {
+        let value = self.clamp_to_preserve_roles(parameter, requested);
+        let applied = match self.is_live_parameter(parameter) {
+            true => self.change_votes(&[(parameter, value)], gesture)?,
+            false => self.set_for_whole_run(parameter, value, gesture)?,
+        };
+        if let (Parameter::Weight(node), true) = (parameter, value != requested) {
+            return Ok(Applied::KeptRole { node, is_voter: value > 0 });
+        }
+        Ok(applied)
+    }
+
+    /// Sets a parameter as a what-if.
+    pub(super) fn set_for_whole_run(
+        &mut self,
+        parameter: Parameter,
+        value: u64,
+        gesture: Option<GestureId>,
+    ) -> Result<Applied, Rejected> {
         self.update_duration();
         let value = parameter.clamp(&self.focused().scenario, value);
-        let (focus, follows) = (self.focused_side, self.thresholds_follow_weights());
+        let follows = self.thresholds_follow_weights();
         // Pause a narrated run, so that the comparison's headline can replace the caption.
         self.playback.playing &=
             !self.narrator.reader.answers || self.active_goal.is_some() || self.is_live();
-        self.try_edit_with(EditScope::Parameter, gesture, |before, now| {
+        self.edit_focused_side(EditScope::Parameter, gesture, &|scenario, _| {
             if let (Parameter::Weight(node), false) = (parameter, follows) {
-                return Edit::Weight(node, value as u8).applied_to(before, focus, now);
+                return scenario.set_weight(node, value as u8);
             }
-            apply_and_reconcile(before, Some(focus), false, |scenario| {
-                let other = parameter.with(scenario, value).filter(|other| other != scenario);
-                other.map(|other| *scenario = other).is_some()
-            })
-        });
+            let other = parameter.with(scenario, value).filter(|other| other != scenario);
+            other.map(|other| *scenario = other).is_some()
+        })
     }
 
-    pub(super) fn unpin_thresholds(&mut self) {
-        let focus = self.focused_side;
-        self.try_edit_with(EditScope::Parameter, None, |before, _| {
-            apply_and_reconcile(before, Some(focus), false, |scenario| {
-                let is_pinned =
-                    (0..scenario.thresholds.len()).any(|phase| scenario.is_threshold_pinned(phase));
-                scenario.reset_thresholds();
-                is_pinned
-            })
-        });
+    pub(super) fn reset_thresholds(&mut self) -> Result<Applied, Rejected> {
+        if self.is_live_parameter(Parameter::Threshold(None)) {
+            return self.change_votes(&[], None);
+        }
+        self.edit_focused_side(EditScope::Parameter, None, &|scenario, _| {
+            let is_pinned = (0..scenario.thresholds.len()).any(|phase| scenario.is_threshold_pinned(phase));
+            scenario.reset_thresholds();
+            is_pinned
+        })
     }
 
     /// Returns whether unpinned thresholds are recomputed when weights change. During a goal all thresholds are

@@ -29,7 +29,7 @@ impl Speed {
 
 /// Whether the run is playing, how fast, and the exact position between two events.
 #[derive(Clone, Debug)]
-pub struct Playback {
+pub struct PlaybackState {
     /// Whether the run is playing.
     pub playing: bool,
     /// The chosen speed.
@@ -44,7 +44,7 @@ pub struct Playback {
     pub(super) play_to_goal: Option<(Time, f64)>,
 }
 
-impl Default for Playback {
+impl Default for PlaybackState {
     fn default() -> Self {
         Self {
             playing: false,
@@ -63,7 +63,7 @@ const IDLE_GAP_SECONDS: f64 = 0.7;
 /// was hidden.
 const TICK_MS_MAX: f64 = 100.0;
 
-impl Playback {
+impl PlaybackState {
     /// Sets the speed, within its limits; NaN is ignored.
     pub(super) fn set_speed(&mut self, speed: Speed) {
         match speed {

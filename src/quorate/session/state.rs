@@ -3,7 +3,7 @@
 use super::changes::EditScope;
 use super::nodes::set_node_count;
 use super::reconcile::apply_and_reconcile;
-use super::{Action, Selection, Session};
+use super::{Applied, Rejected, Selection, Session};
 use crate::model::{ArgKind, Ballot, Index, NodeId, NodeSet, Term, Time};
 use crate::scenario::state::{LOG_HOLE, NodeState, StateShorthand};
 use crate::scenario::{LOG_MAX, Scenario, TERM_MAX, trim_per_node_values};
@@ -13,8 +13,7 @@ const COPIED_ENTRIES_MAX: u32 = 12;
 
 /// A user action in the starting state editor.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
-pub enum StateEditorAction {
+pub enum StateEdit {
     /// Opens the editor, and removes the faults and manual actions. A scenario without a starting state gets the
     /// logs at the playhead.
     Open,
@@ -90,50 +89,40 @@ impl Session {
         self.playback.playing &= !self.is_state_editor_shown();
     }
 
-    /// Closes the editor if an action moves the playhead. Returns whether the action may be carried out.
-    pub(super) fn leave_state_editor_for(&mut self, action: &Action) -> bool {
-        use Action::{Answer, Jump, Play, Replay, Seek, SeekPast, SeekRecord, Step, Tell, Toggle};
-        let moves = matches!(
-            action,
-            Toggle
-                | Play
-                | Replay
-                | Answer(_)
-                | Step(_)
-                | Jump(_)
-                | Tell(_)
-                | Seek(_)
-                | SeekPast(_)
-                | SeekRecord(_)
-        );
-        self.state_editor.is_open &= !moves || self.has_invalid_starting_state();
-        !(moves && self.has_invalid_starting_state())
+    /// Closes the editor, because the playhead is about to move. Returns `false` if the starting state is invalid, in
+    /// which case the editor stays and the run must not be played.
+    pub(super) const fn try_close_state_editor(&mut self) -> bool {
+        self.state_editor.is_open &= self.has_invalid_starting_state();
+        !self.has_invalid_starting_state()
     }
 
-    pub(super) fn perform_state(&mut self, intent: StateEditorAction) {
-        match intent {
-            StateEditorAction::Open
-                if self.is_live() && self.scenario.entry.starting_state_kind.is_some() =>
-            {
+    pub(super) fn edit_starting_state(&mut self, edit: StateEdit) -> Result<Applied, Rejected> {
+        self.changed.moment = true;
+        match edit {
+            StateEdit::Open if self.is_live() && self.scenario.entry.starting_state_kind.is_some() => {
                 self.open_state_editor()
             }
-            StateEditorAction::Open => {}
-            StateEditorAction::Close => self.state_editor.is_open &= self.has_invalid_starting_state(),
-            StateEditorAction::RevealAnswers(is_revealed) => {
-                self.state_editor.is_analysis_revealed = is_revealed
+            StateEdit::Open => Ok(Applied::Unchanged),
+            StateEdit::Close => {
+                self.try_close_state_editor();
+                Ok(Applied::Done)
             }
-            StateEditorAction::SetLogEntry(node, position, term) => self.edit_state(|scenario| {
+            StateEdit::RevealAnswers(is_revealed) => {
+                self.state_editor.is_analysis_revealed = is_revealed;
+                Ok(Applied::Done)
+            }
+            StateEdit::SetLogEntry(node, position, term) => self.edit_state(|scenario| {
                 if let Some(log) = scenario.logs.get_mut(node.index()).filter(|_| position < LOG_MAX) {
                     log.resize(log.len().max(position + 1), LOG_HOLE);
                     log[position] = term;
                 }
             }),
-            StateEditorAction::SetNodeState(node, state) => self.edit_state(|scenario| {
+            StateEdit::SetNodeState(node, state) => self.edit_state(|scenario| {
                 if let Some(own) = scenario.state.get_mut(node.index()) {
                     *own = state;
                 }
             }),
-            StateEditorAction::SetDown(node, is_down) => self.edit_state(|scenario| {
+            StateEdit::SetDown(node, is_down) => self.edit_state(|scenario| {
                 let down = scenario.initially_down();
                 scenario.set_initially_down(
                     scenario
@@ -142,16 +131,15 @@ impl Session {
                         .collect(),
                 );
             }),
-            StateEditorAction::ReplaceRows(rows) => self.edit_state(|scenario| replace_rows(scenario, rows)),
-            StateEditorAction::Clear => self.edit_state(|scenario| {
+            StateEdit::ReplaceRows(rows) => self.edit_state(|scenario| replace_rows(scenario, rows)),
+            StateEdit::Clear => self.edit_state(|scenario| {
                 scenario.set_initially_down(NodeSet::EMPTY);
                 (scenario.logs, scenario.state) = Default::default();
             }),
         }
-        self.changed.moment = true;
     }
 
-    fn open_state_editor(&mut self) {
+    fn open_state_editor(&mut self) -> Result<Applied, Rejected> {
         let captured = (!self.scenario.has_starting_state()).then(|| self.logs_at_playhead());
         let (may_heal, may_drop) = (self.may_edit("faults"), self.may_edit("by_hand"));
         let mut changes = self.scenario.changes.clone();
@@ -162,7 +150,7 @@ impl Session {
             if let Some(logs) = captured {
                 scenario.logs = logs;
             }
-        });
+        })
     }
 
     /// Returns the first entries of each node's log at the playhead. A log that starts with a snapshot counts as empty.
@@ -181,9 +169,9 @@ impl Session {
 
     /// Edits the starting state and rewinds to time zero. The scenario passed to `apply` has a log and a state for
     /// every node.
-    fn edit_state(&mut self, apply: impl FnOnce(&mut Scenario)) {
+    fn edit_state(&mut self, apply: impl FnOnce(&mut Scenario)) -> Result<Applied, Rejected> {
         self.state_editor.is_open = true;
-        self.try_edit_with(EditScope::WholeRun, None, |before, _| {
+        let result = self.try_edit_with(EditScope::WholeRun, None, |before, _| {
             apply_and_reconcile(before, None, false, |scenario| {
                 scenario.logs.resize(before.weights.len(), Vec::new());
                 scenario.state.resize(before.weights.len(), NodeState::default());
@@ -201,6 +189,7 @@ impl Session {
         }
         self.set_playing(false);
         self.selection = Selection::Nothing;
+        result
     }
 }
 

@@ -1,5 +1,5 @@
+mod commands;
 mod hands;
-mod intents;
 mod labs;
 mod moments;
 mod rows;
@@ -10,7 +10,7 @@ use super::*;
 use crate::catalogue::{self, PROTOCOLS};
 use crate::model::{COPIES, Key, NodeId, NodeSet, SettingValue, Span, Value};
 use crate::quorum::WellKnownSystem;
-use crate::scenario::{LocalizedText, Quorums, Scenario, from_json, to_json};
+use crate::scenario::{LocalizedText, Parameter, Quorums, Scenario, from_json, to_json};
 use crate::sim::{
     Fault, FaultKind, Health, InFlightMessage, LossReason, ManualAction, MessageName, Record, RecordDetail,
     RecordKind,
@@ -44,8 +44,20 @@ fn first_message(session: &Session) -> MessageName {
     names.find(|name| name.from != name.to).expect("a message")
 }
 
-pub(super) fn edit(session: &mut Session, edit: Edit) {
-    session.apply(Action::Edit(edit, None));
+impl Session {
+    /// Performs a command whose result the test does not need.
+    pub(super) fn apply(&mut self, command: impl Into<Command>) {
+        _ = self.perform(command.into());
+    }
+}
+
+/// Performs an edit, and returns the locked field if it is rejected.
+pub(super) fn edit(session: &mut Session, edit: impl Into<Edit>) -> Option<&'static str> {
+    match session.perform(Command::edit(edit, None)) {
+        Ok(_) => None,
+        Err(Rejected::Locked(field)) => Some(field),
+        Err(Rejected::Invalid(error) | Rejected::InvalidName(error)) => panic!("{error}"),
+    }
 }
 
 pub(super) fn digest(session: &Session) -> u64 {
@@ -74,28 +86,28 @@ fn settled(scenario: Scenario, at: u64) -> Session {
 fn undo_takes_back_and_redo_makes_again() {
     let mut session = settled(short(), 0);
     let before = to_json(session.scenario());
-    edit(&mut session, Edit::Seed(2));
-    edit(&mut session, Edit::Storm);
+    edit(&mut session, SetupEdit::Seed(2));
+    edit(&mut session, FaultEdit::AddRandom);
     let after = to_json(session.scenario());
-    session.apply(Action::Undo);
-    session.apply(Action::Undo);
+    session.apply(History::Undo);
+    session.apply(History::Undo);
     assert_eq!((to_json(session.scenario()), session.is_edited()), (before.clone(), false));
-    session.apply(Action::Redo);
-    session.apply(Action::Redo);
+    session.apply(History::Redo);
+    session.apply(History::Redo);
     assert_eq!(to_json(session.scenario()), after);
-    session.apply(Action::Revert);
+    session.apply(History::Revert);
     assert_eq!(to_json(session.scenario()), before);
-    session.apply(Action::Undo);
+    session.apply(History::Undo);
     assert_eq!(to_json(session.scenario()), after);
 }
 
 #[test]
 fn what_changes_nothing_is_not_a_change() {
     let mut session = settled(short(), 0);
-    edit(&mut session, Edit::Seed(short().seed));
-    edit(&mut session, Edit::RemoveFault(3));
-    edit(&mut session, Edit::Crash(NodeId(120)));
-    session.apply(Action::Revert);
+    edit(&mut session, SetupEdit::Seed(short().seed));
+    edit(&mut session, FaultEdit::Remove(3));
+    edit(&mut session, FaultEdit::crash(NodeId(120)));
+    session.apply(History::Revert);
     assert_eq!((session.can_undo_redo(), session.is_edited()), ((false, false), false));
 }
 
@@ -103,12 +115,12 @@ fn what_changes_nothing_is_not_a_change() {
 fn a_gesture_is_taken_back_as_one() {
     let mut session = settled(short(), 0);
     for seed in 2..9 {
-        session.apply(Action::Edit(Edit::Seed(seed), Some(1)));
+        session.apply(Command::edit(SetupEdit::Seed(seed), Some(1)));
     }
-    session.apply(Action::Edit(Edit::Seed(9), Some(2)));
-    session.apply(Action::Undo);
+    session.apply(Command::edit(SetupEdit::Seed(9), Some(2)));
+    session.apply(History::Undo);
     assert_eq!(session.scenario().seed, 8);
-    session.apply(Action::Undo);
+    session.apply(History::Undo);
     assert_eq!((session.scenario().seed, session.can_undo_redo().0), (1, false));
 }
 
@@ -116,8 +128,8 @@ fn a_gesture_is_taken_back_as_one() {
 fn the_way_back_is_bounded() {
     let mut session = settled(short(), 0);
     for seed in 0..UNDO_MAX as u64 {
-        edit(&mut session, Edit::Seed(seed + 2));
-        session.apply(Action::Open(Box::new(short()), None));
+        edit(&mut session, SetupEdit::Seed(seed + 2));
+        session.apply(Open::Scenario(Box::new(short()), None));
     }
     assert_eq!(session.undo.len(), UNDO_MAX);
 }
@@ -126,28 +138,28 @@ fn the_way_back_is_bounded() {
 fn a_selected_fault_stays_selected_while_others_come_and_go() {
     let mut session = settled(short(), 0);
     for from in [10, 20, 30] {
-        edit(&mut session, Edit::AddFault(loss(from)));
+        edit(&mut session, FaultEdit::Add(loss(from)));
     }
     assert_eq!(session.selection(), Selection::Fault(2));
-    session.apply(Action::Select(Selection::Fault(1)));
-    edit(&mut session, Edit::RemoveFault(0));
+    session.apply(Playback::Select(Selection::Fault(1)));
+    edit(&mut session, FaultEdit::Remove(0));
     assert_eq!(session.selection(), Selection::Fault(0));
-    session.apply(Action::Undo);
+    session.apply(History::Undo);
     assert_eq!(session.selection(), Selection::Fault(1));
-    session.apply(Action::Redo);
-    edit(&mut session, Edit::SetFault(0, loss(40)));
+    session.apply(History::Redo);
+    edit(&mut session, FaultEdit::Set(0, loss(40)));
     assert_eq!(session.selection(), Selection::Fault(0));
-    edit(&mut session, Edit::RemoveFault(0));
+    edit(&mut session, FaultEdit::Remove(0));
     assert_eq!(session.selection(), Selection::Nothing);
-    session.apply(Action::Select(Selection::Fault(7)));
+    session.apply(Playback::Select(Selection::Fault(7)));
     assert_eq!(session.selection(), Selection::Nothing);
 }
 
 #[test]
 fn a_message_of_the_old_run_is_not_selected_in_the_new_one() {
     let mut session = settled(long(), 1_000);
-    edit(&mut session, Edit::Seed(7));
-    session.apply(Action::Select(Selection::Message(first_message(&session))));
+    edit(&mut session, SetupEdit::Seed(7));
+    session.apply(Playback::Select(Selection::Message(first_message(&session))));
     session.compute_to_completion();
     assert_eq!(session.selection(), Selection::Nothing);
 }
@@ -156,12 +168,12 @@ fn a_message_of_the_old_run_is_not_selected_in_the_new_one() {
 fn another_scenario_is_not_shown_with_the_run_before() {
     let mut session = settled(long(), 50_000);
     let before = digest(&session);
-    session.apply(Action::Open(Box::new(Scenario { seed: 7, ..long() }), Some(Time::ms(40_000))));
+    session.apply(Open::Scenario(Box::new(Scenario { seed: 7, ..long() }), Some(Time::ms(40_000))));
     assert_ne!(digest(&session), before);
     assert!(session.frame().at < Time::ms(40_000) && !session.is_edited());
     session.compute_to_completion();
     assert_eq!(session.frame().at, Time::ms(40_000));
-    session.apply(Action::Undo);
+    session.apply(History::Undo);
     assert!(digest(&session) != before && !session.is_edited(), "the way back computes it again");
     session.compute_to_completion();
     assert_eq!((digest(&session), session.frame().at), (before, Time::ms(40_000)));
@@ -186,10 +198,10 @@ fn a_value_proposed_by_hand_is_new() {
             .collect()
     };
     for step in 0..40 {
-        edit(&mut session, Edit::Write(NodeId(0), Key(0), None));
+        edit(&mut session, ManualEdit::Write(NodeId(0), Key(0), None));
         if step == 4 {
             assert_eq!(values(&session), ["z", "x", "v", "t", "r"], "one client writes the others");
-            edit(&mut session, Edit::RemoveIntervention(2));
+            edit(&mut session, ManualEdit::Remove(2));
         }
     }
     let mut all = values(&session);
@@ -211,22 +223,22 @@ fn a_changed_copy_displays_nothing_of_its_original_until_it_is_it_again() {
     let original = crate::scenario::find("raft/leader-crash").expect("a scenario of the gallery");
     let mut session = Session::new(original.clone(), None);
     let trace = digest(&session);
-    edit(&mut session, Edit::Weight(NodeId(4), 9));
+    edit(&mut session, Edit::Set(Parameter::Weight(NodeId(4)), 9));
     assert_eq!((&session.scenario().title, &session.scenario().story), (&original.title, &original.story));
     let copy = Rc::clone(session.first().scenario());
     assert!(
         copy.id.is_empty() && copy.title.en.is_empty() && copy.text.en.is_empty() && copy.claims.is_empty()
     );
-    session.apply(Action::Undo);
+    session.apply(History::Undo);
     assert_eq!((&**session.scenario(), session.is_edited()), (original, false));
-    session.apply(Action::Redo);
+    session.apply(History::Redo);
     assert!(session.is_edited() && session.first().scenario().title.en.is_empty());
-    edit(&mut session, Edit::Weight(NodeId(4), original.weights[4]));
+    edit(&mut session, Edit::Set(Parameter::Weight(NodeId(4)), original.weights[4].into()));
     assert_eq!((&**session.scenario(), session.is_edited()), (original, false), "turned back by hand");
     session.compute_to_completion();
-    edit(&mut session, Edit::Title(LocalizedText::new("Mine", "")));
+    edit(&mut session, TextEdit::Title(LocalizedText::new("Mine", "")));
     assert!(session.computing().is_none() && digest(&session) == trace, "words change no run");
-    edit(&mut session, Edit::Seed(9));
+    edit(&mut session, SetupEdit::Seed(9));
     assert_eq!(session.scenario().title.en, "Mine");
 }
 
@@ -244,11 +256,11 @@ fn a_message_that_a_document_has_as_a_number_is_touched_by_its_name_from_the_fir
     };
     let before = dropped(&session);
     // Without the duplicate, the ninth message is another one.
-    edit(&mut session, Edit::RemoveIntervention(1));
+    edit(&mut session, ManualEdit::Remove(1));
     session.compute_to_completion();
     assert_eq!(dropped(&session), before);
     assert_eq!(session.scenario().manual_actions[1].message(), Some(before.into()));
-    session.apply(Action::Undo);
+    session.apply(History::Undo);
     assert_eq!(to_json(session.scenario()), to_json(&from_json(document).expect("a document")));
 }
 
@@ -257,14 +269,14 @@ fn only_what_is_allowed_is_changed() {
     let mut session = settled(short(), 100);
     session.allow(vec!["weights"]);
     let before = digest(&session);
-    edit(&mut session, Edit::Seed(7));
-    assert_eq!((session.take_rejected_field(), digest(&session)), (Some("seed"), before));
-    edit(&mut session, Edit::Weight(NodeId(0), 9));
-    assert_eq!((session.take_rejected_field(), session.scenario().weights[0]), (None, 9));
+    let locked = edit(&mut session, SetupEdit::Seed(7));
+    assert_eq!((locked, digest(&session)), (Some("seed"), before));
+    let locked = edit(&mut session, Edit::Set(Parameter::Weight(NodeId(0)), 9));
+    assert_eq!((locked, session.scenario().weights[0]), (None, 9));
     assert!(session.may_change());
     session.allow(Vec::new());
-    edit(&mut session, Edit::Weight(NodeId(0), 1));
-    assert_eq!((session.take_rejected_field(), session.scenario().weights[0]), (Some("weights"), 9));
+    let locked = edit(&mut session, Edit::Set(Parameter::Weight(NodeId(0)), 1));
+    assert_eq!((locked, session.scenario().weights[0]), (Some("weights"), 9));
     assert!(!session.may_change());
 }
 
@@ -274,9 +286,9 @@ fn an_edit_never_leaves_quorums_that_cannot_decide() {
     let entry = catalogue::find("version-store").expect("a protocol");
     let mut session = Session::new(Scenario::plain(entry, 6), None);
     let wheel = Quorums::System(WellKnownSystem::Wheel { n: 6 });
-    session.apply(Action::Edit(Edit::Quorums(Some(wheel.clone())), None));
+    session.apply(SetupEdit::Quorums(Some(wheel.clone())));
     assert_eq!(session.scenario().quorums, Some(wheel), "with a copy on every node");
-    session.apply(Action::Edit(Edit::Setting(COPIES, SettingValue::Number(5)), None));
+    session.apply(SetupEdit::Setting(COPIES, SettingValue::Number(5)));
     assert_eq!(session.scenario().quorums, None);
     assert!(from_json(&to_json(session.scenario())).is_ok());
 }
@@ -291,8 +303,8 @@ fn large_weights_can_be_set_beside_changes_and_a_written_rule() {
         let text = format!(r#"{{"version": 1, "protocol": "raft", "nodes": 101, "duration": 10, {fields}}}"#);
         for side in [Side::First, Side::Second] {
             let mut session = Session::new(from_json(&text).expect("a scenario"), None);
-            session.apply(Action::Look(side));
-            edit(&mut session, Edit::Weight(NodeId(0), 100));
+            session.apply(Playback::Look(side));
+            edit(&mut session, Edit::Set(Parameter::Weight(NodeId(0)), 100));
             assert!(session.is_edited());
             assert_eq!(from_json(&to_json(session.scenario())).as_ref(), Ok(&**session.scenario()));
         }
@@ -309,12 +321,12 @@ fn brief(protocol: &str, nodes: usize) -> Scenario {
 #[test]
 fn votes_come_back_with_their_number_of_copies() {
     let mut session = Session::new(brief("version-store", 6), None);
-    edit(&mut session, Edit::Setting(COPIES, SettingValue::Number(4)));
+    edit(&mut session, SetupEdit::Setting(COPIES, SettingValue::Number(4)));
     let before = Rc::clone(session.scenario());
     for system in
         [Some(WellKnownSystem::Wheel { n: 6 }), Some(WellKnownSystem::Grid { rows: 2, columns: 3 }), None]
     {
-        edit(&mut session, Edit::Quorums(system.map(Quorums::System)));
+        edit(&mut session, SetupEdit::Quorums(system.map(Quorums::System)));
     }
     assert_eq!(*session.scenario(), before);
 }
@@ -323,13 +335,13 @@ fn votes_come_back_with_their_number_of_copies() {
 fn the_link_of_a_changed_copy_names_its_original() {
     let original = crate::scenario::find("raft/leader-crash").expect("a scenario of the gallery").clone();
     let mut session = Session::new(original.clone(), None);
-    edit(&mut session, Edit::Seed(77));
+    edit(&mut session, SetupEdit::Seed(77));
     let linked = with_variant_title(session.scenario(), &original);
     assert_eq!(
         [&linked.title.en, &linked.title.zh],
         ["The leader crashes mid-replication (variant)", "领导者在复制途中崩溃（变体）"]
     );
     let mut reloaded = Session::new(linked, None);
-    reloaded.apply(Action::MadeFrom(Box::new(original)));
+    reloaded.apply(Open::MadeFrom(Box::new(original)));
     assert_eq!(reloaded.scenario(), session.scenario());
 }

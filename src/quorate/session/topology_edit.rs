@@ -2,10 +2,10 @@
 
 use super::changes::EditScope;
 use super::nodes::{drop_twins, prune_removed_nodes};
-use super::{Edit, Session};
+use super::{Applied, Rejected, Session};
 use crate::model::{DEFAULT_PRIORITY, Lang, Latency, Lie, NodeId, NodeSet, Site, Span, SpanRange, said};
 use crate::scenario::{InputError, LIES_MAX, LocalizedText, PRIORITY_MAX, Scenario};
-use crate::sim::{DELAY_MAX, FaultKind};
+use crate::sim::DELAY_MAX;
 use crate::survive::{Cluster, initial_playhead_time};
 
 /// An edit to a scenario's sites, node config or Byzantine nodes. Sites are identified by name.
@@ -39,22 +39,27 @@ pub enum TopologyEdit {
 impl Session {
     /// Applies a topology edit. If the run models a real cluster, a site edit changes that cluster instead of only
     /// the scenario.
-    pub(super) fn edit_topology_and_cluster(&mut self, change: &TopologyEdit) -> Result<(), InputError> {
+    pub(super) fn edit_topology_and_cluster(&mut self, change: &TopologyEdit) -> Result<Applied, Rejected> {
         let Some(cluster) = self.cluster().filter(|_| change.affects_sites() && self.may_rename()) else {
             return self.edit_topology(change);
         };
-        let after = change.applied_to(&self.scenario)?;
-        if after == *self.scenario { Ok(()) } else { self.open_cluster(&cluster?.with_sites_of(&after)) }
+        let after = change.applied_to(&self.scenario).map_err(Rejected::InvalidName)?;
+        if after == *self.scenario {
+            return Ok(Applied::Unchanged);
+        }
+        cluster
+            .and_then(|cluster| self.open_cluster(&cluster.with_sites_of(&after)))
+            .map_err(Rejected::InvalidName)?;
+        Ok(Applied::Done)
     }
 
-    pub(super) fn edit_topology(&mut self, change: &TopologyEdit) -> Result<(), InputError> {
+    pub(super) fn edit_topology(&mut self, change: &TopologyEdit) -> Result<Applied, Rejected> {
         if !self.may_rename() {
-            self.rejected_field = Some("sites");
-            return Ok(());
+            return Err(Rejected::Locked("sites"));
         }
-        let mut after = change.applied_to(&self.scenario)?;
+        let mut after = change.applied_to(&self.scenario).map_err(Rejected::InvalidName)?;
         if after == *self.scenario {
-            return Ok(());
+            return Ok(Applied::Unchanged);
         }
         after.cluster = after.cluster.take().filter(|_| after.models_same_cluster(&self.scenario));
         self.try_edit_with(EditScope::WholeRun, None, |before, _| {
@@ -64,17 +69,7 @@ impl Session {
             let is_renamed = matches!(change, TopologyEdit::Rename(..));
             let sites = if is_renamed { &after.sites } else { &before.sites }.clone();
             Some(after.with_annotations_of(&Scenario { sites, ..before.clone() }))
-        });
-        Ok(())
-    }
-
-    pub(super) fn add_fault(&mut self, kind: &FaultKind) {
-        let (edit, focus) = (Edit::Break(kind.clone(), Edit::FOR_GOOD), self.focused_side);
-        let is_added = self
-            .try_edit_with(EditScope::FromPlayhead, None, |before, now| edit.applied_to(before, focus, now));
-        if is_added {
-            self.select_last_fault();
-        }
+        })
     }
 
     /// Returns the first of `Site 1`, `Site 2` and so on that is not the name of a site or node.

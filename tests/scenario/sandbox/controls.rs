@@ -21,8 +21,8 @@ fn records_before(session: &Session, at: Time) -> Vec<Record> {
 
 fn in_regions(protocol: &str) -> Session {
     let mut session = sandbox(protocol);
-    perform(&mut session, LiveIntent::SetRegions(true));
-    session.apply(Action::Play);
+    act(&mut session, Sandbox::SetRegions(true));
+    session.apply(Playback::Play);
     play(&mut session, 1_000);
     session
 }
@@ -34,8 +34,7 @@ fn favour_home(session: &mut Session) -> bool {
     else {
         return false;
     };
-    let values = nodes.iter().map(|node| (Parameter::Weight(node), weight.into()));
-    perform(session, LiveIntent::ChangeVotes(values.collect(), None));
+    act(session, VotesEdit::Raise(nodes, weight));
     play(session, 1_000);
     true
 }
@@ -73,7 +72,7 @@ fn smoke_a_weight_changes_from_now_on_in_every_protocol_with_votes() {
             if entry.id == "raft" { "The change is committed" } else { "All nodes switched at once" };
         assert!(note(&session).starts_with(expected), "{}: {}", entry.id, note(&session));
         assert!(session.playback().playing && !status(&session).facts.state.is_blocked(), "{}", entry.id);
-        session.apply(Action::Undo);
+        session.apply(History::Undo);
         assert!(!session.is_edited(), "{}", entry.id);
     }
 }
@@ -95,10 +94,7 @@ fn quick_presses_are_one_change_and_one_undo_step_and_can_cancel_out() {
     let mut session = sandbox("raft");
     play(&mut session, 500);
     let press = |session: &mut Session, node, weight, gesture| {
-        perform(
-            session,
-            LiveIntent::ChangeVotes(vec![(Parameter::Weight(NodeId(node)), weight)], Some(gesture)),
-        );
+        act(session, Command::edit(Edit::Set(Parameter::Weight(NodeId(node)), weight), Some(gesture)));
         play(session, 30);
     };
     [(0, 2), (0, 3), (1, 2)].into_iter().for_each(|(node, weight)| press(&mut session, node, weight, 1));
@@ -106,8 +102,22 @@ fn quick_presses_are_one_change_and_one_undo_step_and_can_cancel_out() {
     play(&mut session, 400);
     [2, 1].into_iter().for_each(|weight| press(&mut session, 4, weight, 2));
     assert_eq!(session.scenario().changes.len(), 1);
-    (0..2).for_each(|_| session.apply(Action::Undo));
+    (0..2).for_each(|_| session.apply(History::Undo));
     assert!(!session.is_edited());
+}
+
+#[test]
+fn presses_are_merged_only_while_they_are_live() {
+    for (answers, undo_steps) in [(true, 1), (false, 2)] {
+        let mut session = sandbox("raft");
+        play(&mut session, 500);
+        session.apply(Playback::Read(Reader { answers, ..Reader::default() }));
+        for _ in 0..2 {
+            act(&mut session, Command::edit(Edit::Adjust(Parameter::Weight(NodeId(0)), 1), Some(1)));
+        }
+        assert_eq!(weights(&session), [3, 1, 1, 1, 1]);
+        assert_eq!((session.what_changed().is_none(), session.recent_edits().count()), (answers, undo_steps));
+    }
 }
 
 #[test]
@@ -115,7 +125,7 @@ fn of_the_changes_made_without_a_quorum_the_last_one_is_kept() {
     for crashed in [[1, 2, 3], [0, 2, 3]] {
         let mut session = sandbox("raft");
         play(&mut session, 500);
-        crashed.into_iter().for_each(|node| act(&mut session, Edit::Crash(NodeId(node))));
+        crashed.into_iter().for_each(|node| act(&mut session, FaultEdit::crash(NodeId(node))));
         for weight in 2..=5 {
             play(&mut session, 330);
             weigh(&mut session, 4, weight);
@@ -123,7 +133,7 @@ fn of_the_changes_made_without_a_quorum_the_last_one_is_kept() {
         play(&mut session, 300);
         assert!(note(&session).starts_with("The change is waiting"), "{}", note(&session));
         assert_eq!(status(&session).facts.figures.spare_crashes, None);
-        crashed.into_iter().for_each(|node| act(&mut session, Edit::Recover(NodeId(node))));
+        crashed.into_iter().for_each(|node| act(&mut session, FaultEdit::Recover(NodeId(node))));
         play(&mut session, 3_000);
         assert_eq!((weights(&session)[4], note(&session)), (5, "The change is committed in the log."));
     }
@@ -150,7 +160,7 @@ fn more_nodes_keep_the_run_going_and_the_byzantine_threshold_of_a_change() {
     let mut session = sandbox("pbft");
     play(&mut session, 500);
     weigh(&mut session, 0, 2);
-    perform(&mut session, LiveIntent::SetNodeCount(7));
+    act(&mut session, Sandbox::SetNodeCount(7));
     assert!(session.scenario().changes[0].rule.thresholds().iter().all(|votes| *votes == 6));
     assert!(session.playback().playing && session.what_changed().is_none());
 }
@@ -159,8 +169,8 @@ fn more_nodes_keep_the_run_going_and_the_byzantine_threshold_of_a_change() {
 fn a_lossy_network_is_not_blamed_where_failover_is_manual() {
     let mut session = sandbox("mysql-semisync");
     play(&mut session, 500);
-    perform(&mut session, LiveIntent::SetNetwork(NetworkCondition::Loss, 10, None));
-    act(&mut session, Edit::Crash(NodeId(0)));
+    act(&mut session, Edit::Condition(NetworkCondition::Loss, 10));
+    act(&mut session, FaultEdit::crash(NodeId(0)));
     play(&mut session, 2_000);
     assert_eq!(status(&session).facts.network_cause, None);
     assert!(text(&session).contains("no automatic failover"), "{}", text(&session));
@@ -172,8 +182,8 @@ fn a_lossy_network_is_not_blamed_before_any_election() {
         r#"{"version": 1, "protocol": "raft", "leader": "S1", "settings": {"election": [1000, 2000]}}"#;
     let mut session = live(from_json(document).expect("a valid document"), None);
     play(&mut session, 500);
-    perform(&mut session, LiveIntent::SetNetwork(NetworkCondition::Loss, 10, None));
-    act(&mut session, Edit::Crash(NodeId(0)));
+    act(&mut session, Edit::Condition(NetworkCondition::Loss, 10));
+    act(&mut session, FaultEdit::crash(NodeId(0)));
     play(&mut session, 800);
     assert!(status(&session).facts.state.is_blocked() && status(&session).facts.network_cause.is_none());
 }
@@ -185,9 +195,9 @@ fn multi_paxos_loses_writes_to_a_change_during_a_partition_and_raft_waits() {
     assert!(text(&session).contains("acknowledged writes are lost"), "{}", text(&session));
     assert!(text(&session).contains("ms (weights 3 1 1 1 1)."), "{}", text(&session));
     assert!(note(&session).contains("the new quorum (S1, S2) do not overlap"), "{}", note(&session));
-    perform(&mut session, LiveIntent::SwitchProtocol(find("raft").expect("a protocol")));
+    act(&mut session, Sandbox::SwitchProtocol(find("raft").expect("a protocol")));
     assert_eq!(session.scenario().changes[0].by, ReconfigurationMethod::Log);
-    session.apply(Action::Play);
+    session.apply(Playback::Play);
     play(&mut session, 2_000);
     assert!(session.playback().playing && session.run().violations().is_empty());
     assert_eq!(note(&session), "The change is waiting for a quorum.");
@@ -197,7 +207,7 @@ fn multi_paxos_loses_writes_to_a_change_during_a_partition_and_raft_waits() {
     let end = "has 3 of 5 old and 3 of 7 new votes. Undoing it rewinds time; a real cluster would stay down.";
     assert!(detail.en.ends_with(end), "{detail:?}");
     assert!(detail.get(Lang::Zh).contains("票。撤销相当于让时间倒流"));
-    act(&mut session, Edit::RemoveChange(0));
+    act(&mut session, VotesEdit::Withdraw(0));
     assert_eq!((status(&session).facts.state, weights(&session)), (ServiceState::Serving, vec![1; 5]));
     assert!(!text(&session).contains("rewinds"));
 }
@@ -231,10 +241,10 @@ fn weights_make_writes_twenty_times_faster_and_the_cluster_depend_on_one_region(
         "{earlier:?} {now:?}"
     );
     assert_eq!(status(&session).suggestions[0], Suggestion::Crash(NodeSet::full(2)));
-    perform(&mut session, LiveIntent::ApplyEdits(NodeId::all(2).map(Edit::Crash).collect()));
+    act(&mut session, Edit::Faults(NodeId::all(2).map(FaultEdit::crash).collect()));
     play(&mut session, 1_000);
     assert!(text(&session).contains("no quorum (votes reachable: 3, needed: 4)"), "{}", text(&session));
-    perform(&mut session, LiveIntent::StartAgain);
+    act(&mut session, Sandbox::StartAgain);
     assert_eq!(
         (session.scenario().sites.len(), session.scenario().changes.len(), session.is_edited()),
         (3, 0, false)
@@ -266,13 +276,13 @@ fn the_what_if_compares_the_weights_from_the_start_with_no_change() {
     let mut session = in_regions("raft");
     favour_home(&mut session);
     let now = session.frame().at;
-    perform(&mut session, LiveIntent::ApplyVotesFromStart);
+    act(&mut session, VotesEdit::ApplyFromStart);
     let changed = session.what_changed().expect("a comparison");
     assert_eq!(
         (changed.edits.len(), changed.edited.changes.len(), changed.comparison.edited.end),
         (2, 0, now)
     );
-    session.apply(Action::Undo);
+    session.apply(History::Undo);
     settle(&mut session);
     assert_eq!((session.scenario().changes.len(), session.what_changed().is_some()), (1, false));
 }
@@ -282,7 +292,7 @@ fn a_dragged_slider_adds_few_faults_and_a_long_delay_is_named_as_the_cause() {
     let mut session = sandbox("raft");
     play(&mut session, 600);
     for ms in (10..=200).step_by(5) {
-        perform(&mut session, LiveIntent::SetNetwork(NetworkCondition::Delay, ms, Some(1)));
+        act(&mut session, Command::edit(Edit::Condition(NetworkCondition::Delay, ms), Some(1)));
         session.tick(16.0, || true);
     }
     assert_eq!(session.scenario().faults.len(), 1);
@@ -292,7 +302,7 @@ fn a_dragged_slider_adds_few_faults_and_a_long_delay_is_named_as_the_cause() {
         "{}",
         text(&session)
     );
-    perform(&mut session, LiveIntent::SetNetwork(NetworkCondition::Delay, 0, Some(2)));
+    act(&mut session, Command::edit(Edit::Condition(NetworkCondition::Delay, 0), Some(2)));
     play(&mut session, 2_000);
     assert_eq!((status(&session).facts.state, session.scenario().faults.len()), (ServiceState::Serving, 1));
 }
@@ -307,7 +317,7 @@ fn a_write_is_the_clients_next_letter_and_does_not_change_its_pace() {
     }
     play(&mut session, 1_500);
     let mut calm = sandbox("raft");
-    calm.apply(Action::SeekPast(session.frame().at));
+    calm.apply(Playback::SeekPast(session.frame().at));
     settle(&mut calm);
     let (written, usual) = (values(&session), values(&calm));
     assert!(written.starts_with(&usual) && (2..=4).contains(&(written.len() - usual.len())), "{written:?}");
@@ -332,9 +342,9 @@ fn an_action_after_a_rewind_removes_later_changes_and_the_limit_is_reported() {
         (CHANGES_MAX, Suggestion::StartAgain)
     );
     assert!(note(&session).contains("no room for more changes"));
-    session.apply(Action::Seek(Time::ms(400)));
+    session.apply(Playback::Seek(Time::ms(400)));
     assert_eq!(weights(&session), [1; 5]);
-    act(&mut session, Edit::Crash(NodeId(4)));
+    act(&mut session, FaultEdit::crash(NodeId(4)));
     assert_eq!(session.scenario().changes, []);
 }
 
@@ -346,15 +356,14 @@ fn a_session_that_allows_only_weights_changes_them_live() {
     session.allow(vec!["weights"]);
     play(&mut session, 500);
     weigh(&mut session, 0, 2);
-    assert_eq!(
-        (session.take_rejected_field(), session.scenario().changes[1].rule.thresholds()),
-        (None, vec![4, 4])
-    );
-    perform(&mut session, LiveIntent::ChangeVotes(vec![(Parameter::Threshold(None), 4)], None));
-    assert_eq!(session.take_rejected_field(), Some("thresholds"));
-    perform(&mut session, LiveIntent::SetNetwork(NetworkCondition::Loss, 10, None));
-    assert_eq!(session.take_rejected_field(), Some("faults"));
-    perform(&mut session, LiveIntent::StartAgain);
+    assert_eq!(session.scenario().changes[1].rule.thresholds(), [4, 4]);
+    for (edit, field) in [
+        (Edit::Set(Parameter::Threshold(None), 4), "thresholds"),
+        (Edit::Condition(NetworkCondition::Loss, 10), "faults"),
+    ] {
+        assert_eq!(session.perform(edit.into()), Err(Rejected::Locked(field)));
+    }
+    act(&mut session, Sandbox::StartAgain);
     assert_eq!(session.scenario().changes, session.opened().changes);
 }
 
@@ -365,18 +374,19 @@ fn raft_stays_safe_under_random_changes_of_majority_weights_and_faults() {
         |_| String::new(),
         |_, random| {
             let mut session = if random.below(2) == 0 { sandbox("raft") } else { in_regions("raft") };
-            session.apply(Action::SetSpeed(Speed::Ratio(1.0)));
+            session.apply(Playback::SetSpeed(Speed::Ratio(1.0)));
             for _ in 0..24 {
                 play(&mut session, random.below(350) as u64);
                 let action = match random.below(6) {
                     0..3 => {
-                        let weight = (Parameter::Weight(NodeId::at(random.below(5))), random.below(6) as u64);
-                        LiveIntent::ChangeVotes(vec![weight], Some(random.below(2) as u32))
+                        let edit =
+                            Edit::Set(Parameter::Weight(NodeId::at(random.below(5))), random.below(6) as u64);
+                        Command::edit(edit, Some(random.below(2) as u32))
                     }
-                    3 => LiveIntent::SetNetwork(NetworkCondition::Loss, 15 * random.below(3) as u64, None),
-                    _ => LiveIntent::ApplyEdits(super::truth::random_edits(&session, random)),
+                    3 => Edit::Condition(NetworkCondition::Loss, 15 * random.below(3) as u64).into(),
+                    _ => super::truth::random_edit(&session, random).into(),
                 };
-                perform(&mut session, action);
+                act(&mut session, action);
             }
             play(&mut session, 1_000);
             let scenario = session.scenario();

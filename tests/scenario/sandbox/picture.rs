@@ -1,10 +1,10 @@
 //! The picture of a live run holds still, and its caption and halos tell the current round.
 
-use super::{FRAME_MS, act, cut_off, leader, perform, play, sandbox, weigh};
+use super::{FRAME_MS, act, cut_off, leader, play, sandbox, weigh};
 use quorate::catalogue::PROTOCOLS;
 use quorate::draw::{ClusterDiagram, DiagramInput, Shape};
 use quorate::model::{Index, Lang, NodeId, NodeSet};
-use quorate::session::{Edit, LiveIntent, Session};
+use quorate::session::{Edit, FaultEdit, Session};
 use quorate::sim::Health;
 use quorate::view::CurrentRound;
 
@@ -129,7 +129,7 @@ fn the_caption_follows_a_write_a_crash_and_an_election() {
     play(&mut session, 240);
     for frame in 0..300 {
         if frame == 30 {
-            act(&mut session, Edit::Crash(NodeId(1)));
+            act(&mut session, FaultEdit::crash(NodeId(1)));
         }
         session.tick(FRAME_MS, || true);
         let halos = draw(&session, &mut diagram, LAPTOP).iter().filter(|mark| mark.is("sc-counted")).count();
@@ -155,7 +155,7 @@ fn no_caption_says_that_a_crashed_node_is_at_work() {
         play(&mut session, 700);
         let node = session.frame().nodes.iter().find(|node| node.leads).map_or(NodeId(0), |node| node.id);
         let name = session.focused().layout().names(Lang::En).of(node);
-        act(&mut session, Edit::Crash(node));
+        act(&mut session, FaultEdit::crash(node));
         for _ in 0..200 {
             session.tick(FRAME_MS, || true);
             let CurrentRound { title, progress, .. } = round(&session);
@@ -183,7 +183,7 @@ fn the_caption_of_an_outage_neither_reassures_nor_goes_blank() {
     ] {
         let mut session = sandbox(protocol);
         play(&mut session, 1_000);
-        NodeSet::from_bits(crashed).iter().for_each(|node| act(&mut session, Edit::Crash(node)));
+        NodeSet::from_bits(crashed).iter().for_each(|node| act(&mut session, FaultEdit::crash(node)));
         for _ in 0..10 {
             play(&mut session, 2_500);
             let text = caption(&session);
@@ -216,7 +216,7 @@ fn an_entry_stays_in_view_until_it_is_overwritten() {
     // The old leader is now the only node that claims to lead, but the table stays with the committed entries.
     let new = leader(&session);
     let committed = session.frame().nodes[new.index()].commit.to_string();
-    act(&mut session, Edit::Crash(new));
+    act(&mut session, FaultEdit::crash(new));
     play(&mut session, 10);
     assert!(caption(&session).starts_with("No leader"), "{}", caption(&session));
     assert!(
@@ -237,7 +237,7 @@ fn an_overwritten_entry_is_replaced_in_view() {
     let term = |session: &Session| session.run().inspect(old).held(Index(index)).map(|entry| entry.term);
     let before = term(&session);
     let heal = session.edits_to_heal_partition();
-    perform(&mut session, LiveIntent::ApplyEdits(heal));
+    act(&mut session, Edit::Faults(heal));
     for _ in 0..500 {
         if term(&session) == before {
             session.tick(FRAME_MS, || true);

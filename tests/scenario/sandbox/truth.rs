@@ -1,43 +1,47 @@
 //! Compares the status at every frame with a naive reading of the trace and the history.
 
-use super::{FRAME_MS, perform, sandbox, status, text};
+use super::{FRAME_MS, act, sandbox, status, text};
 use crate::support::fuzz::{Random, fuzz};
+use crate::support::session::Apply;
 use quorate::catalogue::PROTOCOLS;
 use quorate::model::{Key, NodeId, NodeSet, Op, Outcome, Span, Time};
 use quorate::scenario::{NetworkCondition, Parameter, Scenario};
-use quorate::session::{Action, Edit, LiveIntent, Session};
+use quorate::session::{Edit, FaultEdit, ManualEdit, Playback, Sandbox, Session};
 use quorate::sim::{Fault, FaultKind, Health, Progress, RecordDetail, RecordKind};
 use quorate::status::ServiceState;
 use quorate::verdict::ImpairmentKind;
 
-fn random_action(session: &Session, random: &mut Random) -> LiveIntent {
+fn random_action(session: &Session, random: &mut Random) -> Edit {
     let any = NodeId::at(random.below(session.frame().nodes.len()));
     let is_voter = session.scenario().weights[any.index()] > 0;
     match random.below(8) {
         0 | 1 if session.are_votes_live() && is_voter => {
-            LiveIntent::ChangeVotes(vec![(Parameter::Weight(any), 1 + random.below(4) as u64)], None)
+            Edit::Set(Parameter::Weight(any), 1 + random.below(4) as u64)
         }
-        2 => LiveIntent::SetNetwork(NetworkCondition::Delay, [0, 20, 150, 400][random.below(4)], None),
-        3 => LiveIntent::SetNetwork(NetworkCondition::Loss, [0, 20, 70, 100][random.below(4)], None),
-        _ => LiveIntent::ApplyEdits(random_edits(session, random)),
+        2 => Edit::Condition(NetworkCondition::Delay, [0, 20, 150, 400][random.below(4)]),
+        3 => Edit::Condition(NetworkCondition::Loss, [0, 20, 70, 100][random.below(4)]),
+        _ => random_edit(session, random),
     }
 }
 
-pub(super) fn random_edits(session: &Session, random: &mut Random) -> Vec<Edit> {
+pub(super) fn random_edit(session: &Session, random: &mut Random) -> Edit {
     let nodes = &session.frame().nodes;
     let any = NodeId::at(random.below(nodes.len()));
     let leader = status(session).facts.leaders.iter().next().unwrap_or(any);
     let stopped = nodes.iter().find(|node| node.health != Health::Up);
     match random.below(10) {
-        0 => vec![Edit::Crash(leader)],
-        1 => vec![Edit::Crash(any)],
-        2 => vec![Edit::Pause(leader)],
-        3 | 4 => session.edits_to_partition([leader, any].into_iter().collect()),
-        5 => session.edits_to_repair_network(),
-        6 => Vec::from_iter(stopped.map(|node| Edit::Recover(node.id))),
-        7 => Vec::from_iter(nodes[any.index()].timer.map(|(code, _)| Edit::Timeout(any, code))),
-        8 => vec![session.edit_to_write(any, Key(0))],
-        _ => vec![Edit::Write(any, Key(0), None)],
+        0 => FaultEdit::crash(leader).into(),
+        1 => FaultEdit::crash(any).into(),
+        2 => FaultEdit::pause(leader).into(),
+        3 | 4 => Edit::Faults(session.edits_to_partition([leader, any].into_iter().collect())),
+        5 => Edit::Faults(session.edits_to_repair_network()),
+        6 => Edit::Faults(Vec::from_iter(stopped.map(|node| FaultEdit::Recover(node.id)))),
+        7 => match nodes[any.index()].timer {
+            Some((code, _)) => ManualEdit::Timeout(any, code).into(),
+            None => Edit::Faults(Vec::new()),
+        },
+        8 => session.edit_to_write(any, Key(0)).into(),
+        _ => ManualEdit::Write(any, Key(0), None).into(),
     }
 }
 
@@ -171,7 +175,7 @@ fn watch(session: &mut Session, ms: u64, log: &mut String) -> Result<(), &'stati
             since = session.frame().at;
         }
         check(session, since)?;
-        session.apply(Action::Play);
+        session.apply(Playback::Play);
         session.tick(FRAME_MS, || true);
         wall_ms += FRAME_MS;
     }
@@ -223,15 +227,15 @@ fn five_random_actions_leave_the_status_of_every_protocol_true_and_readable() {
                 let (mut session, mut log) = (sandbox(entry.id), format!("{}\n", entry.id));
                 if random.below(3) == 0 {
                     log += "in regions\n";
-                    perform(&mut session, LiveIntent::SetRegions(true));
+                    act(&mut session, Sandbox::SetRegions(true));
                 }
                 let mut result = watch(&mut session, 100 + random.below(600) as u64, &mut log);
                 for _ in 0..5 {
                     let action = std::iter::repeat_with(|| random_action(&session, random))
-                        .find(|action| !matches!(action, LiveIntent::ApplyEdits(edits) if edits.is_empty()));
+                        .find(|action| !matches!(action, Edit::Faults(edits) if edits.is_empty()));
                     result = result.and_then(|()| {
                         log += &format!("{action:?}\n");
-                        perform(&mut session, action.expect("an action"));
+                        act(&mut session, action.expect("an action"));
                         watch(&mut session, 20 + random.below(1_400) as u64, &mut log)?;
                         check_spare_crashes(&session)
                     });

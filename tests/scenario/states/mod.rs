@@ -3,21 +3,25 @@
 mod against_runs;
 mod typing;
 
+use crate::support::session::Apply;
 use quorate::catalogue::find;
 use quorate::model::{Lang, NodeId, Term, Time};
 use quorate::scenario::state::{StartingState, StartingStateCell, StateShorthand};
 use quorate::scenario::{
     Parameter, Scenario, from_json, from_json_with_any_state, from_link, from_link_with_any_state, to_link,
 };
-use quorate::session::{Action, Edit, Intent, LiveIntent, Session, SessionLoader, StateEditorAction};
+use quorate::session::{
+    Command, Edit, FaultEdit, History, ManualEdit, Playback, Sandbox, Session, SessionLoader, StateEdit,
+};
 use quorate::sweep::RangeSearch;
+use quorate::tell::Reader;
 use serde_json::{Value, json};
 
 const FIGURE_7: &str = "1 1 1 4 4 5 5 6 6 6\n(a) 1 1 1 4 4 5 5 6 6\n(b) 1 1 1 4\n(c) 1 1 1 4 4 5 5 6 6 6 6\n\
     (d) 1 1 1 4 4 5 5 6 6 6 7 7\n(e) 1 1 1 4 4 4 4\n(f) 1 1 1 2 2 2 3 3 3 3 3\n";
 
-fn perform(session: &mut Session, intent: Intent) {
-    session.perform(intent).expect("a valid intent");
+fn perform(session: &mut Session, command: impl Into<Command>) {
+    session.perform(command.into()).expect("an allowed command");
     session.compute_to_completion();
 }
 
@@ -31,9 +35,9 @@ fn sandbox(protocol: &str) -> Session {
 
 fn typed(protocol: &str, text: &str) -> Session {
     let mut session = sandbox(protocol);
-    perform(&mut session, Intent::EditStartingState(StateEditorAction::Open));
+    perform(&mut session, StateEdit::Open);
     let rows = StateShorthand::parse(text, session.scenario()).expect(text);
-    perform(&mut session, Intent::EditStartingState(StateEditorAction::ReplaceRows(rows)));
+    perform(&mut session, StateEdit::ReplaceRows(rows));
     session
 }
 
@@ -64,7 +68,8 @@ fn the_winners_of_figure_7_follow_the_weights() {
         &session,
         "Only S1, S2, S4 and S5 can win an election. Every possible leader has entries 1 to 9",
     );
-    perform(&mut session, Intent::Set { parameter: Parameter::Weight(NodeId(6)), value: 3, gesture: None });
+    perform(&mut session, Playback::Read(Reader { answers: false, ..Reader::default() }));
+    perform(&mut session, Edit::Set(Parameter::Weight(NodeId(6)), 3));
     assert_says(
         &session,
         "Only S1, S2, S4, S5 and S6 can win an election. Every possible leader has entries 1 to 5",
@@ -77,7 +82,7 @@ fn only_multi_paxos_runs_from_decreasing_ballots() {
     let mut session = typed("raft", "1 1 3 2 2");
     let violation = StartingState::from_scenario(session.scenario()).analyse().expect_err("terms decrease");
     assert_eq!(violation.cells, [2, 3].map(|position| (NodeId(0), StartingStateCell::Entry(position))));
-    session.apply(Action::Play);
+    session.apply(Playback::Play);
     assert!(session.has_invalid_starting_state() && !session.playback().playing);
     let link = to_link(session.scenario_at_last_edit(), None);
     assert!(from_link(&link).is_err());
@@ -86,12 +91,12 @@ fn only_multi_paxos_runs_from_decreasing_ballots() {
         Ok(Some((Scenario::clone(session.scenario_at_last_edit()), None)))
     );
 
-    perform(&mut session, Intent::Live(LiveIntent::SwitchProtocol(find("multi-paxos").expect("a protocol"))));
+    perform(&mut session, Sandbox::SwitchProtocol(find("multi-paxos").expect("a protocol")));
     assert_eq!(StateShorthand::write(session.scenario()), "1 1 3 2 2 / - / - / - / -");
     assert!(
         session.is_state_editor_shown() && from_link(&to_link(session.scenario_at_last_edit(), None)).is_ok()
     );
-    session.apply(Action::Play);
+    session.apply(Playback::Play);
     assert!(session.playback().playing && !session.is_state_editor_shown());
 }
 
@@ -100,17 +105,17 @@ fn an_old_entry_on_a_majority_is_overwritten_as_predicted() {
     let mut session = typed("raft", "1 2 / 1 2 / 1 2 / 1 / 1 3");
     let mut leader = session.scenario().state_of(NodeId(0));
     (leader.leader, leader.term, leader.commit) = (true, Some(4), 1);
-    perform(&mut session, Intent::EditStartingState(StateEditorAction::SetNodeState(NodeId(0), leader)));
+    perform(&mut session, StateEdit::SetNodeState(NodeId(0), leader));
     assert_says(
         &session,
         "Entry 2 from term 2 is on a quorum, but is not safe: S5 can win and overwrite it.",
     );
-    perform(&mut session, Intent::EditStartingState(StateEditorAction::Close));
+    perform(&mut session, StateEdit::Close);
     let seen = session.run().inspect(NodeId(0));
     assert_eq!((seen.leads, seen.epoch, seen.commit.0, seen.last_held().0), (true, 4, 1, 2));
-    let edits = vec![Edit::Crash(NodeId(0)), Edit::Timeout(NodeId(4), 0)];
-    perform(&mut session, Intent::Live(LiveIntent::ApplyEdits(edits)));
-    perform(&mut session, Intent::Act(Action::SeekPast(Time::ms(400))));
+    perform(&mut session, FaultEdit::crash(NodeId(0)));
+    perform(&mut session, ManualEdit::Timeout(NodeId(4), 0));
+    perform(&mut session, Playback::SeekPast(Time::ms(400)));
     assert_eq!(against_runs::log(session.run(), NodeId(1))[..3], [Term(1), Term(3), Term(5)]);
 }
 
@@ -167,7 +172,7 @@ fn each_invariant_is_named_and_refuses_the_document() {
 #[test]
 fn a_leader_that_is_down_neither_votes_nor_wins() {
     let mut session = typed("raft", FIGURE_7);
-    perform(&mut session, Intent::EditStartingState(StateEditorAction::SetDown(NodeId(0), true)));
+    perform(&mut session, StateEdit::SetDown(NodeId(0), true));
     let answers = StartingState::from_scenario(session.scenario()).analyse().expect("a valid state");
     assert_eq!(answers.headline.en, "Only S2, S4 and S5 can win an election.");
     assert!(answers.elections.iter().all(|own| !own.voters.contains(NodeId(0))));
@@ -176,13 +181,13 @@ fn a_leader_that_is_down_neither_votes_nor_wins() {
     let (linked, _) =
         from_link(&to_link(session.scenario_at_last_edit(), None)).expect("a link").expect("a scenario");
     assert!(SessionLoader::live(linked, None, || 0.0).finish().is_state_editor_shown());
-    perform(&mut session, Intent::Act(Action::SeekPast(Time::ms(1_000))));
+    perform(&mut session, Playback::SeekPast(Time::ms(1_000)));
     let leader = (0..7).map(NodeId).find(|node| session.run().inspect(*node).leads).expect("a leader");
     assert!([1, 3, 4].contains(&leader.0));
-    perform(&mut session, Intent::Live(LiveIntent::ApplyEdits(vec![Edit::Recover(NodeId(0))])));
-    perform(&mut session, Intent::Act(Action::SeekPast(Time::ms(1_001))));
+    perform(&mut session, FaultEdit::Recover(NodeId(0)));
+    perform(&mut session, Playback::SeekPast(Time::ms(1_001)));
     assert_eq!(against_runs::log(session.run(), NodeId(0)).len(), 10);
-    perform(&mut session, Intent::Live(LiveIntent::StartAgain));
+    perform(&mut session, Sandbox::StartAgain);
     assert_says(&session, "The election is held without S1");
 }
 
@@ -192,8 +197,8 @@ fn editing_a_state_leaves_other_faults_alone() {
     let text = json!({"version": 1, "protocol": "raft", "nodes": 3, "logs": {"S1": [1]}, "faults": faults})
         .to_string();
     let mut session = Session::new(from_json(&text).expect("a scenario"), None);
-    for (action, count) in [(StateEditorAction::SetDown(NodeId(0), true), 2), (StateEditorAction::Clear, 1)] {
-        perform(&mut session, Intent::EditStartingState(action));
+    for (action, count) in [(StateEdit::SetDown(NodeId(0), true), 2), (StateEdit::Clear, 1)] {
+        perform(&mut session, action);
         assert_eq!(session.scenario().faults.len(), count);
     }
 }
@@ -201,13 +206,13 @@ fn editing_a_state_leaves_other_faults_alone() {
 #[test]
 fn the_editor_takes_over_the_logs_and_undo_brings_the_run_back() {
     let mut session = sandbox("raft");
-    perform(&mut session, Intent::Live(LiveIntent::ApplyEdits(vec![Edit::Crash(NodeId(0))])));
+    perform(&mut session, FaultEdit::crash(NodeId(0)));
     let (before, at) = (session.scenario_at_last_edit().clone(), session.playhead_target());
     let shown = against_runs::log(session.run(), NodeId(1));
-    perform(&mut session, Intent::EditStartingState(StateEditorAction::Open));
+    perform(&mut session, StateEdit::Open);
     assert_eq!((&session.scenario().logs[1], session.playhead_target()), (&shown, Time(0)));
     assert!(session.is_state_editor_shown() && session.scenario().faults.is_empty());
-    perform(&mut session, Intent::Act(Action::Undo));
+    perform(&mut session, History::Undo);
     assert_eq!(
         (session.scenario_at_last_edit(), session.playhead_target(), session.is_state_editor_shown()),
         (&before, at, false)
@@ -224,13 +229,13 @@ fn a_leader_gets_a_possible_term_and_belongs_to_its_question() {
     let mut session = typed("raft", FIGURE_7);
     let mut leader = session.scenario().state_of(NodeId(0));
     leader.leader = true;
-    perform(&mut session, Intent::EditStartingState(StateEditorAction::SetNodeState(NodeId(0), leader)));
+    perform(&mut session, StateEdit::SetNodeState(NodeId(0), leader));
     assert_eq!((session.has_invalid_starting_state(), session.run().inspect(NodeId(0)).epoch), (false, 8));
     for (text, leads) in
         [(FIGURE_7.replace("(b) 1 1 1 4", "1"), true), ("5 6 7 / 5 8 / 5 8".to_owned(), false)]
     {
         let rows = StateShorthand::parse(&text, session.scenario()).expect("logs");
-        perform(&mut session, Intent::EditStartingState(StateEditorAction::ReplaceRows(rows)));
+        perform(&mut session, StateEdit::ReplaceRows(rows));
         assert_eq!(session.scenario().state_of(NodeId(0)).leader, leads);
     }
 }

@@ -18,7 +18,7 @@ use book::BookResults;
 use quorate::lookup::{self, SearchItem, SearchItemKind};
 use quorate::model::Lang;
 use quorate::scenario::{GalleryTour, Scenario, gallery};
-use quorate::session::Action;
+use quorate::session::Open;
 use quorate::survive::System;
 use quorate::tell::first_sentence;
 use sections::{render_protocol_sections, render_section};
@@ -201,7 +201,7 @@ fn render_real_cluster_section(props: &GalleryProps) -> Html {
 fn open_scenario_on_click(props: &GalleryProps, scenario: &Scenario) -> Callback<MouseEvent> {
     let (host, on_close, scenario) = (props.panel.host.clone(), props.on_close.clone(), scenario.clone());
     Callback::from(move |_| {
-        host.dispatch(Action::Open(Box::new(scenario.clone()), None));
+        host.perform(Open::Scenario(Box::new(scenario.clone()), None));
         on_close.emit(());
     })
 }

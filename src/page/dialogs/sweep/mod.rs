@@ -21,7 +21,7 @@ use crate::platform::dom;
 use crate::words::{self, localize, sweep as texts};
 use quorate::model::{Lang, SettingKind, SettingValue, Text};
 use quorate::scenario::{LocalizedText, PUBLISHED_EXPERIMENTS, Scenario, from_json, to_json};
-use quorate::session::Action;
+use quorate::session::Open;
 use quorate::task::{SweepReport, SweepRequest, SweepRow, TaskReport, TaskRequest, scenario_for_run};
 
 use quorate::wording;
@@ -211,7 +211,7 @@ fn PublishedExperiments(props: &PublishedExperimentsProps) -> Html {
         let (host, on_open, scenario) = (host.clone(), on_open.clone(), Rc::clone(scenario));
         let title = scenario.title.get(lang).to_owned();
         let click = Callback::from(move |_: MouseEvent| {
-            host.dispatch(Action::Open(Box::new((*scenario).clone()), None));
+            host.perform(Open::Scenario(Box::new((*scenario).clone()), None));
             on_open.set(true);
         });
         html! { <li key={title.clone()}><button class="text-button" type="button" onclick={click}>{ title }</button></li> }
@@ -333,7 +333,7 @@ fn render_status(props: &SearchProps, search: &BackgroundSearch) -> Html {
                     if title.is_empty() { String::new() } else { format!("{title} · {}", scenario.seed) }
                 };
                 scenario.title = LocalizedText::new(named(&subject.en), named(&subject.zh));
-                host.dispatch(Action::Open(Box::new(scenario), None));
+                host.perform(Open::Scenario(Box::new(scenario), None));
                 on_close.emit(());
             }
         })

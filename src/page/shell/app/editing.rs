@@ -7,12 +7,13 @@ use crate::setup::render_deciding_settings;
 use crate::stage::popover::render_menu;
 use crate::watch::{describe_editable_fields, render_goal_card, render_goal_tools};
 use crate::words::{self, localize};
-use quorate::scenario::{Parameter, Scenario};
-use quorate::session::{Action, Intent, LiveIntent, Session};
+use quorate::model::Lang;
+use quorate::scenario::Scenario;
+use quorate::session::{Applied, Command, Edit, History, Lesson, Open, Rejected, Session, VotesEdit};
 use std::rc::Rc;
 
 pub(super) const PANEL_FUNCTIONS: Hosted = Hosted {
-    apply_edit: perform_intent,
+    perform,
     apply_topology_gesture: crate::stage::menu_actions::change_partition,
     render_context_menu: render_menu,
     render_sequence_view: super::sequence::render,
@@ -29,51 +30,65 @@ pub(super) const PANEL_FUNCTIONS: Hosted = Hosted {
     render_goal: render_goal_card,
     render_goal_controls: render_goal_tools,
     render_earlier_answer: crate::watch::render_earlier_answer,
-    describe_editable_fields,
     prepare_sequence_figure: super::sequence::prepare_figure,
 };
 
-/// Performs an intent, or shows an error that explains why it was rejected.
-fn perform_intent(host: &Host, session: &mut Session, mut intent: Intent) {
-    let set = if let Intent::Set { parameter, value, .. } = &mut intent {
-        Some((parameter, value))
-    } else if let Intent::Live(LiveIntent::ChangeVotes(values, _)) = &mut intent {
-        values.first_mut().map(|(parameter, value)| (parameter, value))
-    } else {
-        None
-    };
-    if let Some((Parameter::Weight(node), value)) = set {
-        let requested =
-            std::mem::replace(value, session.clamp_to_preserve_roles(Parameter::Weight(*node), *value));
-        if requested != *value {
-            let text = if requested == 0 { words::KEEPS_A_VOTE } else { words::GETS_NO_VOTE };
-            host.notify(localize(text, host.lang(), &[("node", &host.node_name(*node))]));
-        }
-    }
-    let is_naming = matches!(intent, Intent::Rename(..) | Intent::Arrange(_));
-    // Hide the outcome bar, because any other kind of edit would force it to be recomputed.
-    if !matches!(
-        intent,
-        Intent::Set { .. }
-            | Intent::Live(LiveIntent::ChangeVotes(..))
-            | Intent::Unpin
-            | Intent::Act(Action::Undo | Action::Redo | Action::Ask(_))
-    ) {
+/// Performs a command, and tells the user about anything that was rejected, limited or removed.
+fn perform(host: &Host, session: &mut Session, command: Command) {
+    if !keeps_outcome_bar(&command) {
         host.active_parameter().parameter.take();
     }
-    let opened = matches!(intent, Intent::Live(_)).then(|| Rc::clone(session.opened()));
-    let restarts = matches!(intent, Intent::Live(LiveIntent::StartAgain | LiveIntent::RemoveActions));
-    let performed = match full_page_functions() {
-        Some(rest) => (rest.perform)(host, session, intent),
-        None => session.perform_built_in(intent),
+    // The open lesson, if its author is recording the solution to a goal.
+    let recorded = session.recording_goal_index().map(|_| Rc::clone(session.opened()));
+    let result = match (command, full_page_functions()) {
+        (Command::Open(Open::Scenario(scenario, at)), Some(rest)) => {
+            (rest.open_scenario)(host, session, scenario, at)
+        }
+        (command, _) => session.perform(command),
     };
-    if restarts || opened.is_some_and(|opened| !Rc::ptr_eq(&opened, session.opened())) {
-        crate::shell::opening::play_if_live(session);
-    }
-    let Err(error) = performed else { return };
     let lang = host.lang();
-    host.show_error(match is_naming {
-        true => localize(NAME_UNFIT, lang, &[("what", error.expected.get(lang))]),
-        false => error.sentence(lang),
-    });
+    if recorded.is_some_and(|opened| !Rc::ptr_eq(&opened, session.opened())) {
+        host.notify(words::lesson::RECORD_LEFT.get(lang));
+    }
+    match result {
+        Ok(Applied::Done | Applied::Unchanged) => {}
+        Ok(Applied::RemovedActions(count)) => {
+            host.notify(localize(words::LEFT_OUT, lang, &[("n", &count.to_string())]))
+        }
+        Ok(Applied::KeptRole { node, is_voter }) => {
+            let text = if is_voter { words::KEEPS_A_VOTE } else { words::GETS_NO_VOTE };
+            host.notify(localize(text, lang, &[("node", &host.node_name(node))]));
+        }
+        Ok(Applied::Restarted) => crate::shell::opening::play_if_live(session),
+        Err(Rejected::Locked(_)) => host.show_error(describe_lock(session, lang)),
+        Err(Rejected::InvalidName(error)) => {
+            host.show_error(localize(NAME_UNFIT, lang, &[("what", error.expected.get(lang))]))
+        }
+        Err(Rejected::Invalid(error)) => host.show_error(error.sentence(lang)),
+    }
+}
+
+/// Returns whether the outcome bar stays. Any other command hides it, because it would have to be recomputed.
+const fn keeps_outcome_bar(command: &Command) -> bool {
+    matches!(
+        command,
+        Command::Edit {
+            edit: Edit::Set(..)
+                | Edit::Adjust(..)
+                | Edit::Votes(VotesEdit::ResetThresholds | VotesEdit::Raise(..)),
+            ..
+        } | Command::History(History::Undo | History::Redo)
+            | Command::Lesson(Lesson::Answer(_) | Lesson::LeaveGoal)
+            | Command::Explain(_)
+    )
+}
+
+/// Explains why a field cannot be edited.
+fn describe_lock(session: &Session, lang: Lang) -> String {
+    match describe_editable_fields(session, lang).as_str() {
+        _ if session.plays_recording() => words::recording::RECORDING_FIXED.get(lang).to_owned(),
+        _ if session.recording().is_some() => words::lesson::RECORD_FIXED.get(lang).to_owned(),
+        "" => words::EMBED_FIXED.get(lang).to_owned(),
+        what => localize(words::GOAL_FIXED, lang, &[("what", what)]),
+    }
 }

@@ -52,7 +52,7 @@ async fn open_session(url_options: UrlOptions, lang: Lang) -> Result<InitialSess
         if let Some(found) = load_url_scenario(url_options).await.map_err(|_| not_fetched())? {
             let mut opened = opening::open_without_original(found);
             if let Some(task) = opening::resume_goal_action(&dom::url_fragment()) {
-                opened.session.apply(task);
+                _ = opened.session.perform(task.into());
             }
             return Ok(opened);
         }

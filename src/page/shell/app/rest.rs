@@ -33,10 +33,10 @@ use crate::survive::{self, FaultTolerancePanel};
 use crate::timeline::Timeline;
 use crate::watch::{PresenterOverlayView, VotesPanel};
 use crate::words::{self, localize};
-use quorate::model::Lang;
 use quorate::model::late::{FunctionTable, LazyTable};
+use quorate::model::{Lang, Time};
 use quorate::scenario::{InputError, Scenario, from_link_with_any_state, is_live_link};
-use quorate::session::{Action, Intent, LiveIntent, Session};
+use quorate::session::{Applied, Lesson, Open, Rejected, Session};
 
 use std::pin::Pin;
 use wasm_bindgen_futures::spawn_local;
@@ -51,10 +51,13 @@ const PLAYING_URL_WRITE_INTERVAL_MS: f64 = 2_000.0;
 /// A future that resolves to the opened session or to an error.
 type OpenSessionFuture = Pin<Box<dyn Future<Output = Result<InitialSession, OpenError>>>>;
 
+/// A function that opens a scenario in the session, at a time or at its start.
+type OpenScenarioFn = fn(&Host, &mut Session, Box<Scenario>, Option<Time>) -> Result<Applied, Rejected>;
+
 /// The entry points of the lazily loaded wasm that contains the Details view, the dialogs and all protocols.
 pub(super) struct FullPageFunctions {
-    /// Performs any user command on the session, including commands that involve scripts.
-    pub(super) perform: fn(&Host, &mut Session, Intent) -> Result<(), InputError>,
+    /// Opens a scenario that may have a script.
+    pub(super) open_scenario: OpenScenarioFn,
     /// Handles a message to the root component that the initially loaded code cannot handle.
     pub(super) update: fn(&mut App, Msg),
     /// Renders the page or an embedded view.
@@ -73,7 +76,7 @@ pub(super) struct FullPageFunctions {
 
 impl FunctionTable for FullPageFunctions {
     const TABLE: &'static Self = &Self {
-        perform: script::perform_intent,
+        open_scenario: script::open_scenario,
         update,
         view,
         view_header_items,
@@ -105,6 +108,7 @@ later! {
             quorate::draw::fill();
             quorate::scenario::register_readers();
             quorate::session::fill();
+            quorate::session::register_editors();
             FULL_PAGE_FUNCTIONS.register();
         }
     }
@@ -238,23 +242,23 @@ fn on_url_change(app: &mut App) {
             if let Some(blank) =
                 opening::blank_handout_if_signed_out(&scenario, original.as_deref(), &students, lang)
             {
-                app.host.dispatch(Action::Open(Box::new(blank), None));
+                app.host.perform(Open::Scenario(Box::new(blank), None));
                 app.set_mode(app.host.read(PageMode::default_for_session));
                 app.url_sync = app.host.read(|session| UrlSync::from_session(session, app.mode, None));
                 return app.url_sync.force_write(&app.host);
             }
             app.host.perform(match is_live_link(&fragment) {
-                true => Intent::Live(LiveIntent::Open(Box::new(scenario), at)),
-                false => Intent::Act(Action::Open(Box::new(scenario), at)),
+                true => Open::Live(Box::new(scenario), at),
+                false => Open::Scenario(Box::new(scenario), at),
             });
             if let Some(original) = original {
-                app.host.dispatch(Action::MadeFrom(original));
+                app.host.perform(Open::MadeFrom(original));
             }
             opening::original_error_message(app.host.lang())
                 .into_iter()
                 .for_each(|why| app.host.show_error(why));
             if let Some(task) = opening::resume_goal_action(&fragment) {
-                app.host.dispatch(task);
+                app.host.perform(task);
             }
             app.set_mode(
                 PageMode::from_url_fragment(&fragment)
@@ -310,7 +314,7 @@ fn set_lesson_editor_open(app: &mut App, is_open: bool) {
         app.host.set_live_suspended(true);
         let (played, at) =
             app.host.read(|session| (Scenario::clone(session.scenario()), session.playhead_target()));
-        app.host.dispatch(Action::Open(Box::new(Scenario { id: String::new(), ..played }), Some(at)));
+        app.host.perform(Open::Scenario(Box::new(Scenario { id: String::new(), ..played }), Some(at)));
         app.host.notify(words::NO_LONGER_LIVE.get(app.host.lang()));
     }
     set_editing_lesson(app, is_open);
@@ -328,14 +332,14 @@ fn set_lesson_editor_open(app: &mut App, is_open: bool) {
 fn set_editing_lesson(app: &mut App, is_editing_lesson: bool) {
     if app.is_editing_lesson != is_editing_lesson {
         app.is_editing_lesson = is_editing_lesson;
-        app.host.dispatch(Action::Write(is_editing_lesson));
+        app.host.perform(Lesson::Write(is_editing_lesson));
     }
 }
 
 /// Leaves the active goal, so that edits change the lesson instead of counting as an attempt at the goal.
 fn leave_goal(app: &App) {
     if app.host.read(|session| session.goal().is_some()) {
-        app.host.dispatch(Action::LeaveGoal);
+        app.host.perform(Lesson::LeaveGoal);
     }
 }
 

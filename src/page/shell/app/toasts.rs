@@ -6,7 +6,7 @@ use crate::platform::dom;
 use crate::words;
 use quorate::model::Lang;
 use quorate::scenario::{LocalizedText, Scenario};
-use quorate::session::{Action, Session};
+use quorate::session::{Open, Session};
 use std::rc::{Rc, Weak};
 use yew::prelude::*;
 
@@ -76,7 +76,7 @@ impl Toasts {
         }
         let answer = |(label, reading): (LocalizedText, Scenario)| {
             let host = host.clone();
-            (label, Callback::from(move |_| host.dispatch(Action::Open(Box::new(reading.clone()), None))))
+            (label, Callback::from(move |_| host.perform(Open::Scenario(Box::new(reading.clone()), None))))
         };
         self.question_revision = revision;
         self.question = host.read(Session::ambiguity).map(|open| Question {

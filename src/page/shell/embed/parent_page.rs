@@ -16,7 +16,7 @@ use crate::words::{self, localize, scenario_title};
 use js_sys::{JSON, Object, Reflect};
 use quorate::model::{Lang, PropertyKind, Time};
 use quorate::scenario::{Claim, LINK_MAX, Scenario, is_live_link, to_json, too_large};
-use quorate::session::{Action, Session};
+use quorate::session::{Playback, Session};
 use quorate::view::{CheckStatus, StatusStyle};
 use serde::Serialize;
 use serde_json::Value;
@@ -477,7 +477,7 @@ pub(crate) fn open_full_page(host: &Host, mode: PageMode) {
 
 /// Moves the playhead, and waits until it has arrived.
 async fn seek(host: &Host, at: Time) {
-    host.dispatch(Action::SeekPast(at));
+    host.perform(Playback::SeekPast(at));
     compute_while(host, Session::is_seek_pending).await;
 }
 
@@ -485,15 +485,15 @@ async fn handle_request(props: &EmbedBarProps, request: EmbedRequest) -> Result<
     let host = &props.panel.host;
     match request {
         EmbedRequest::Play {} if props.asked.is_figure => crate::figure::play(host),
-        EmbedRequest::Play {} => host.dispatch(Action::Play),
-        EmbedRequest::Pause {} => host.dispatch(Action::Pause),
+        EmbedRequest::Play {} => host.perform(Playback::Play),
+        EmbedRequest::Pause {} => host.perform(Playback::Pause),
         EmbedRequest::Seek { at } if at.is_finite() && at >= 0.0 => {
             seek(host, Time((at * 1e3).round() as u64)).await;
         }
         EmbedRequest::Seek { at } => return Err(format!("`at` must be a time in ms, not {at}.")),
         EmbedRequest::SeekToClaim { claim } => {
             let at = find_time_of_claim(host, &claim).await?;
-            host.dispatch(Action::Pause);
+            host.perform(Playback::Pause);
             seek(host, at).await;
         }
         EmbedRequest::Open { scenario, at } => {

@@ -7,7 +7,7 @@ use crate::platform::dom;
 use crate::stage::{CurrentStill, Still};
 use quorate::draw::StillSequence;
 use quorate::figure::Figure;
-use quorate::session::{Action, Session, Side};
+use quorate::session::{Playback, Session, Side};
 use std::cell::Cell;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -27,7 +27,7 @@ pub(crate) fn EmbeddedStill(PanelProps { host, .. }: &PanelProps) -> Html {
 
     if let Some(still) = host.read(|session| prepare(host, session, &figure)) {
         if figure.moment().is_none() && !host.read(|session| session.playback().playing) {
-            host.dispatch(Action::SeekPast(still.sequence.end_time()));
+            host.perform(Playback::SeekPast(still.sequence.end_time()));
         }
         host.shared_state::<CurrentStill>().0.replace(Some(Rc::new(still)));
         host.refresh();
@@ -42,8 +42,8 @@ pub(crate) fn EmbeddedStill(PanelProps { host, .. }: &PanelProps) -> Html {
                 && let Some(still) = CurrentStill::get(&own, session)
                 && at_rest.get().is_none_or(|at| at == still.sequence.end_time())
             {
-                own.dispatch(Action::Seek(still.sequence.start_time()));
-                own.dispatch(Action::Play);
+                own.perform(Playback::Seek(still.sequence.start_time()));
+                own.perform(Playback::Play);
             }
         }));
         move || drop(guard)

@@ -3,7 +3,7 @@
 
 use crate::host::Host;
 use crate::platform::dom;
-use quorate::session::{Action, Selection, Session};
+use quorate::session::{History, Lesson, Playback, Selection, Session};
 
 /// How long the embed may simulate before it yields to the browser, in ms.
 const SLICE_MS: f64 = 8.0;
@@ -16,18 +16,18 @@ pub(super) async fn step(host: &Host, by: i32) -> bool {
     if !has_story && host.page().url_options().is_figure {
         return by > 0 && play_figure(host);
     }
-    host.dispatch(Action::Pause);
+    host.perform(Playback::Pause);
     // The selection belongs to the previous sentence.
-    host.dispatch(Action::Select(Selection::Nothing));
+    host.perform(Playback::Select(Selection::Nothing));
     compute_until_displayed(host).await;
     if by > 0 && host.read(|session| session.trial().is_some_and(|(_, trial)| trial.is_last)) {
         return false;
     }
-    host.dispatch(Action::LeaveGoal);
+    host.perform(Lesson::LeaveGoal);
     compute_until_displayed(host).await;
     // A changed run has lost its story.
     if has_story && host.read(Session::is_edited) {
-        host.dispatch(Action::Revert);
+        host.perform(History::Revert);
         compute_until_displayed(host).await;
     }
     let has_step = host.read(|session| {
@@ -39,7 +39,7 @@ pub(super) async fn step(host: &Host, by: i32) -> bool {
         }
     });
     if has_step {
-        host.dispatch(Action::Tell(by));
+        host.perform(Playback::Tell(by));
         compute_until_displayed(host).await;
     }
     has_step
@@ -49,7 +49,7 @@ pub(super) async fn step(host: &Host, by: i32) -> bool {
 fn play_figure(host: &Host) -> bool {
     let waits = host.read(|session| !session.playback().playing && session.frame().at < session.run().end());
     if waits {
-        host.dispatch(Action::Play);
+        host.perform(Playback::Play);
     }
     waits
 }

@@ -6,7 +6,7 @@ use crate::stage::diagram_state::run_on_side;
 use crate::words::localize;
 use quorate::draw::{CrashPosition, round};
 use quorate::scenario::Parameter;
-use quorate::session::{Action, Side};
+use quorate::session::{Playback, Side};
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -62,7 +62,7 @@ impl CrashSliderProps {
         if let Some((index, position)) =
             index.zip(self.snap_positions().get(place)).filter(|(_, own)| !own.is_current)
         {
-            host.dispatch(Action::Look(side));
+            host.perform(Playback::Look(side));
             host.set_parameter(Parameter::Fault(index), position.at.0, None);
         }
     }

@@ -18,7 +18,7 @@ use crate::platform::dom;
 use crashes::CrashSlider;
 use quorate::draw::{Drawing, SequenceDrawing, TapTarget};
 use quorate::model::Text;
-use quorate::session::{Action, Selection, Session};
+use quorate::session::{Command, Playback, Selection, Session};
 use quorate::tell::ExplanationTopic;
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -57,15 +57,15 @@ impl SequenceHandlers {
     fn on_tap(&self, target: Option<TapTarget>, return_focus_to: Option<SvgElement>) {
         let (host, side) = (self.host(), self.props.borrow().side);
         let target = target.filter(|target| self.viewport.borrow().selected != Some(*target));
-        host.dispatch(Action::Look(side));
+        host.perform(Playback::Look(side));
         if target.is_some() {
-            host.dispatch(Action::Pause);
+            host.perform(Playback::Pause);
         }
         if let Some(TapTarget::Message(name)) = target {
-            host.dispatch(Action::Select(Selection::Message(name)));
-            host.dispatch(Action::Ask(ExplanationTopic::Message(name)));
+            host.perform(Playback::Select(Selection::Message(name)));
+            host.perform(Command::Explain(ExplanationTopic::Message(name)));
         } else {
-            host.dispatch(Action::Select(Selection::Nothing));
+            host.perform(Playback::Select(Selection::Nothing));
         }
         if self.props.borrow().told && return_focus_to.is_none() {
             // Frees the arrow keys for the story.

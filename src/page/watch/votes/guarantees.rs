@@ -7,7 +7,7 @@ use crate::words::{self, localize};
 use quorate::model::{Lang, NodeId, NodeSet, Rule, Text};
 use quorate::quorum::crash_tolerance_by_weight;
 use quorate::scenario::Scenario;
-use quorate::session::{Intent, LiveIntent, Session};
+use quorate::session::{Session, VotesEdit};
 use yew::prelude::*;
 
 pub(super) struct QuorumGuarantees {
@@ -107,8 +107,7 @@ impl QuorumGuarantees {
             // This button is about to disappear. Focus a segment first, in case no threshold marker is focusable.
             dom::focus(".votes-part");
             dom::focus(".votes-mark");
-            let live = Intent::Live(LiveIntent::ChangeVotes(Vec::new(), None));
-            host.perform(if host.are_votes_live() { live } else { Intent::Unpin });
+            host.perform(VotesEdit::ResetThresholds);
         };
         Some(html! { <button class="text-button" type="button" {onclick}>{ text.get(lang) }</button> })
     }

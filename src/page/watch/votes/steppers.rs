@@ -6,6 +6,7 @@ use crate::controls::stepper::render_step_buttons;
 use quorate::model::NodeId;
 use quorate::quorum::WEIGHT_MAX;
 use quorate::scenario::Parameter;
+use quorate::session::{Command, Edit};
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -24,14 +25,9 @@ impl VotesBarView<'_> {
             let gestures = Rc::clone(self.gestures);
             let on_step = Callback::from(move |to: u32| {
                 host.set_active_parameter(Parameter::Weight(node), false);
-                // Read the current value, because an earlier click may not have been rendered yet.
-                let now = host.parameter_value(Parameter::Weight(node)).unwrap_or(0);
-                host.set_parameter(
-                    Parameter::Weight(node),
-                    (now + u64::from(to)).saturating_sub(weight.into()),
-                    // Quick presses make one live change. In a what-if, each press has an answer of its own.
-                    host.are_votes_live().then(|| gestures.current_id()),
-                );
+                // The session adds to its own value, because an earlier click may not have been rendered yet.
+                let edit = Edit::Adjust(Parameter::Weight(node), i64::from(to) - i64::from(weight));
+                host.perform(Command::edit(edit, Some(gestures.current_id())));
             });
             let [fewer, more] =
                 render_step_buttons(weight, 0..=WEIGHT_MAX.into(), [fewer, more], false, &on_step);

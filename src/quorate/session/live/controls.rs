@@ -1,10 +1,9 @@
 //! The live actions of the controls beside the diagram: changes of weights, network conditions and writes.
 
-use crate::model::{Key, NodeId, Rule, Span, Time, Value};
+use crate::model::{Key, NodeId, NodeSet, Rule, Span, Time, Value};
 use crate::scenario::{CHANGES_MAX, FAULTS_MAX, NetworkCondition, Parameter, Scenario};
 use crate::session::changes::EditScope;
-use crate::session::reconcile::apply_and_reconcile;
-use crate::session::{Edit, Session, Speed};
+use crate::session::{Applied, GestureId, ManualEdit, Rejected, Session, SetupEdit, Speed};
 use crate::sim::{Fault, PlannedReconfiguration, RecordFilter, RecordKind};
 use crate::status::changes::current_change;
 use crate::view::weights_matter;
@@ -54,11 +53,14 @@ impl Session {
     }
 
     /// Sets weights and thresholds from the playhead on. Without any `values`, the thresholds return to their defaults.
-    pub(super) fn change_votes(&mut self, values: &[(Parameter, u64)], gesture: Option<u32>) {
+    pub(in crate::session) fn change_votes(
+        &mut self,
+        values: &[(Parameter, u64)],
+        gesture: Option<GestureId>,
+    ) -> Result<Applied, Rejected> {
         let field = values.first().map_or("thresholds", |(parameter, _)| parameter.json_field());
         if !self.may_edit(field) {
-            self.rejected_field = Some(field);
-            return;
+            return Err(Rejected::Locked(field));
         }
         let shown = self.scenario_for_votes();
         let mut wanted = Scenario::clone(&shown);
@@ -70,7 +72,7 @@ impl Session {
         }
         let (rule, now) = (wanted.votes(), self.playback.target_time);
         if rule == shown.votes() {
-            return;
+            return Ok(Applied::Unchanged);
         }
         let (trace, sends) = (self.run().trace(), RecordFilter::of(&[RecordKind::Send]));
         // A majority follows the weights even if an embed locks the starting thresholds, but only in a change.
@@ -78,10 +80,9 @@ impl Session {
             && self.may_edit("thresholds")
             && trace.first(0..trace.after(now), &sends, &mut |_, _| true).is_none()
         {
-            self.try_edit_with(EditScope::FromPlayhead, gesture, |before, _| {
+            return self.try_edit_with(EditScope::FromPlayhead, gesture, |before, _| {
                 Some(Scenario { duration: before.duration, ..wanted })
             });
-            return;
         }
         let amended = self.change_to_amend(gesture);
         let mut changes = self.scenario.changes.clone();
@@ -91,19 +92,40 @@ impl Session {
         let earlier = changes.iter().filter(|change| change.at <= now).max_by_key(|change| change.at);
         let is_cancelled =
             amended.is_some() && earlier.map_or(self.scenario.votes(), |change| change.rule.clone()) == rule;
-        let is_made = self.try_edit_with(EditScope::FromPlayhead, gesture, |before, playhead| {
+        let applied = self.try_edit_with(EditScope::FromPlayhead, gesture, |before, playhead| {
             let (at, by) = (amended_at.unwrap_or(playhead.at), before.reconfiguration_method());
             changes.extend((!is_cancelled).then_some(PlannedReconfiguration { at, by, rule }));
             (changes.len() <= CHANGES_MAX).then(|| Scenario { changes, ..before.clone() })
-        });
-        if is_made && amended.is_some() {
+        })?;
+        if applied != Applied::Unchanged && amended.is_some() {
             self.when_computed(move |session| session.seek_after_amendment(now));
         }
+        Ok(applied)
+    }
+
+    pub(in crate::session) fn raise_weights(
+        &mut self,
+        nodes: NodeSet,
+        least: u8,
+    ) -> Result<Applied, Rejected> {
+        let shown = self.scenario_for_votes();
+        let raised = |node: NodeId| {
+            Some((Parameter::Weight(node), least.max(*shown.weights.get(node.index())?).into()))
+        };
+        let values = Vec::from_iter(nodes.iter().filter_map(raised));
+        if values.is_empty() { Ok(Applied::Unchanged) } else { self.change_votes(&values, None) }
+    }
+
+    pub(in crate::session) fn withdraw_change(&mut self, index: usize) -> Result<Applied, Rejected> {
+        let focus = self.focused_side;
+        self.try_edit_with(EditScope::FromPlayhead, None, |before, _| {
+            SetupEdit::RemoveChange(index).applied_to(before, focus)
+        })
     }
 
     /// Returns the index of the change that a new one replaces instead of following it. Besides merging quick steps, this
     /// keeps two requests from being pending together, because Raft could then carry them out in either order.
-    fn change_to_amend(&self, gesture: Option<u32>) -> Option<usize> {
+    fn change_to_amend(&self, gesture: Option<GestureId>) -> Option<usize> {
         let now = self.playback.target_time;
         let current = current_change(&self.scenario, self.run(), now)?;
         let is_recent = now - current.change.at <= self.merging_time(gesture, AMENDED_CHANGE_AGE_MAX);
@@ -112,7 +134,7 @@ impl Session {
 
     /// Returns how old the result of an edit can be if the next edit replaces it. Within one gesture that is `span`,
     /// lengthened for fast playback.
-    fn merging_time(&self, gesture: Option<u32>, span: Span) -> Span {
+    fn merging_time(&self, gesture: Option<GestureId>, span: Span) -> Span {
         if gesture.is_none() || gesture != self.last_gesture_id || !self.playback.playing {
             return SIMULTANEOUS;
         }
@@ -139,62 +161,63 @@ impl Session {
 
     /// Starts a what-if in which the votes at the playhead apply from the start. It is compared with the run in which they
     /// were never changed.
-    pub(super) fn apply_votes_from_start(&mut self) {
+    pub(in crate::session) fn apply_votes_from_start(&mut self) -> Result<Applied, Rejected> {
         let (votes, now) = (
             self.changed_votes().filter(|_| self.can_apply_votes_from_start()).cloned(),
             self.playback.target_time,
         );
-        let (Some(votes), Some(live)) = (votes, self.live.as_mut()) else { return };
+        let (Some(votes), Some(live)) = (votes, self.live.as_mut()) else { return Ok(Applied::Unchanged) };
         let unchanged = Scenario { changes: Vec::new(), ..Scenario::clone(&self.scenario) };
         live.played_until = now;
         live.scenario_before_edit = Some(live.scenario_for_comparison(&unchanged));
-        if !self.try_edit_with(EditScope::Parameter, None, |before, _| Some(before.starting_with(&votes))) {
+        let result =
+            self.try_edit_with(EditScope::Parameter, None, |before, _| Some(before.starting_with(&votes)));
+        if result.is_err() {
             self.live.iter_mut().for_each(|live| live.scenario_before_edit = None);
         }
+        result
     }
 
     /// Sets the extra delay or the message loss on all links, from the playhead on.
-    pub(super) fn set_network_condition(
+    pub(in crate::session) fn set_network_condition(
         &mut self,
         condition: NetworkCondition,
         value: u64,
-        gesture: Option<u32>,
-    ) {
-        let (value, side) = (value.min(condition.max()), self.focused_side);
+        gesture: Option<GestureId>,
+    ) -> Result<Applied, Rejected> {
+        let value = value.min(condition.max());
         let duration_min = self.merging_time(gesture, SLIDER_VALUE_DURATION_MIN);
-        self.try_edit_with(EditScope::FromPlayhead, gesture, |before, now| {
-            apply_and_reconcile(before, Some(side), false, |scenario| {
-                let (nodes, is_new) = (scenario.instances(), condition.value_at(scenario, now.at) != value);
-                let mut from = now.at;
-                scenario.faults.retain_mut(|fault| {
-                    if !fault.enabled
-                        || !fault.lasts_at(now.at)
-                        || condition.value_of(&fault.kind, nodes).is_none()
-                    {
-                        return true;
-                    }
-                    let is_passing = now.at - fault.from < duration_min;
-                    // The new value takes the place of a passing one, so that the network has no gap without either.
-                    from = if is_passing { from.min(fault.from) } else { from };
-                    fault.until = Some(now.at);
-                    !is_passing
-                });
-                scenario
-                    .faults
-                    .extend((value > 0).then(|| Fault::new(condition.fault(value, nodes), from, None)));
-                is_new && scenario.faults.len() <= FAULTS_MAX
-            })
-        });
+        self.edit_focused_side(EditScope::FromPlayhead, gesture, &|scenario, now| {
+            let (nodes, is_new) = (scenario.instances(), condition.value_at(scenario, now.at) != value);
+            let mut from = now.at;
+            scenario.faults.retain_mut(|fault| {
+                if !fault.enabled
+                    || !fault.lasts_at(now.at)
+                    || condition.value_of(&fault.kind, nodes).is_none()
+                {
+                    return true;
+                }
+                let is_passing = now.at - fault.from < duration_min;
+                // The new value takes the place of a passing one, so that the network has no gap without either.
+                from = if is_passing { from.min(fault.from) } else { from };
+                fault.until = Some(now.at);
+                !is_passing
+            });
+            scenario
+                .faults
+                .extend((value > 0).then(|| Fault::new(condition.fault(value, nodes), from, None)));
+            is_new && scenario.faults.len() <= FAULTS_MAX
+        })
     }
 
     /// Returns the edit that sends a write to `node` at the playhead. In a live run, it is the first client's next write,
     /// unless that client would have to reach `node` through another node's links.
     #[doc(hidden)]
     #[must_use]
-    pub fn edit_to_write(&self, node: NodeId, key: Key) -> Edit {
+    pub fn edit_to_write(&self, node: NodeId, key: Key) -> ManualEdit {
         let client = self.scenario.clients.first();
         let is_next = self.are_actions_live()
             && client.is_some_and(|client| !client.local || client.target == Some(node));
-        Edit::Write(node, key, is_next.then_some(Value::NEXT))
+        ManualEdit::Write(node, key, is_next.then_some(Value::NEXT))
     }
 }

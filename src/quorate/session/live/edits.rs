@@ -3,58 +3,19 @@
 
 use crate::catalogue::{Entry, PROTOCOLS};
 use crate::model::{Lang, NODES_MAX, Time};
-use crate::scenario::{NetworkCondition, Parameter, Scenario, read};
+use crate::scenario::Scenario;
 use crate::session::changes::EditScope;
 use crate::session::reconcile::apply_and_reconcile;
-use crate::session::{Action, Edit, Selection, Session};
+use crate::session::{Applied, Rejected, Sandbox, Selection, Session, SetupEdit};
 use crate::sim::{ManualAction, MessageSelector, RecordFilter, RecordKind};
 use std::rc::Rc;
 
-/// A user's request to the live sandbox.
-#[derive(Clone, Debug)]
-#[non_exhaustive]
-pub enum LiveIntent {
-    /// Opens a scenario as a live run, at the given time or at the scenario's start time.
-    Open(Box<Scenario>, Option<Time>),
-    /// Opens another protocol's sandbox. The weights, faults and playhead position carry over where possible.
-    SwitchProtocol(&'static Entry),
-    /// Changes the number of nodes. The sandbox is reset if it is unedited, has regions or has nodes with different
-    /// roles.
-    SetNodeCount(usize),
-    /// Opens the sandbox again, with its nodes in three regions (`true`) or at one site.
-    SetRegions(bool),
-    /// Goes back to the start of a new sandbox with the same protocol, number of nodes and regions. For a scenario that
-    /// somebody has prepared, it is the same as `RemoveActions`.
-    StartAgain,
-    /// Goes back to time zero, without faults, changes of weights and manual actions.
-    RemoveActions,
-    /// Sets weights and thresholds from the playhead on. Without any values, the thresholds return to their defaults.
-    /// Changes with the same gesture number are merged.
-    ChangeVotes(Vec<(Parameter, u64)>, Option<u32>),
-    /// Compares the run without any change of weights with a run that has the present weights from the start.
-    ApplyVotesFromStart,
-    /// Sets a condition of all links from the playhead on. Changes with the same gesture number are undone together.
-    SetNetwork(NetworkCondition, u64, Option<u32>),
-    /// Plays the protocol's first story.
-    PlayIntroStory,
-    /// Applies these edits as one live action.
-    ApplyEdits(Vec<Edit>),
-    /// Pauses the live run while a menu or dialog is open (`true`), or lets it resume (`false`). See
-    /// [`Session::suspend`].
-    Suspend(bool),
-    /// Goes to the next [step](crate::status::LiveStep).
-    NextStep,
-    /// Goes to the previous step, or returns to the interrupted lesson if there is no earlier step.
-    PreviousStep,
-}
-
 impl Session {
-    pub(in crate::session) fn perform_live(&mut self, intent: LiveIntent) {
-        let (entry, focus, regions) = (self.scenario.entry, self.focused_side, self.scenario.regions_lang());
+    pub(in crate::session) fn perform_sandbox(&mut self, command: Sandbox) -> Result<Applied, Rejected> {
+        let (entry, regions) = (self.scenario.entry, self.scenario.regions_lang());
         let nodes = self.scenario.weights.len();
-        match intent {
-            LiveIntent::Open(scenario, at) => self.open_scenario(scenario.into_live(), at, true),
-            LiveIntent::SwitchProtocol(other) => {
+        match command {
+            Sandbox::SwitchProtocol(other) => {
                 let is_touched = self.scenario.weights != entry.sandbox.weights
                     || !self.scenario.faults.is_empty()
                     || !self.scenario.changes.is_empty()
@@ -75,49 +36,26 @@ impl Session {
                     self.show_edited_scenario(Rc::new(carried));
                 }
             }
-            LiveIntent::SetNodeCount(count)
+            Sandbox::SetNodeCount(count)
                 if self.is_edited() && entry.sandbox.is_symmetric && regions.is_none()
                     || self.is_state_editor_shown()
                     || self.scenario.has_starting_state() =>
             {
-                self.edit(&Edit::Nodes(count), None);
+                let result = self.edit_setup(&SetupEdit::Nodes(count), None);
                 // As after a change of protocol, the run carries on without a comparison.
                 self.extend_runs_past(self.seekable_end());
                 self.suspend(false);
+                return result;
             }
-            LiveIntent::SetNodeCount(count) => self.open_sandbox(entry, count.min(NODES_MAX), regions),
-            LiveIntent::SetRegions(has_regions) => {
+            Sandbox::SetNodeCount(count) => self.open_sandbox(entry, count.min(NODES_MAX), regions),
+            Sandbox::SetRegions(has_regions) => {
                 let lang = has_regions.then_some(self.narrator.reader.lang);
                 self.open_sandbox(entry, nodes, lang)
             }
-            LiveIntent::StartAgain if self.is_plain_sandbox() => self.open_sandbox(entry, nodes, regions),
-            LiveIntent::ChangeVotes(values, gesture) => self.change_votes(&values, gesture),
-            LiveIntent::ApplyVotesFromStart => self.apply_votes_from_start(),
-            LiveIntent::SetNetwork(condition, value, gesture) => {
-                self.set_network_condition(condition, value, gesture)
-            }
-            LiveIntent::StartAgain | LiveIntent::RemoveActions => self.remove_actions(),
-            LiveIntent::PlayIntroStory => {
-                if let Some(story) = entry.scenarios.first().and_then(|(id, _)| read(id)) {
-                    self.open(story, None);
-                    self.when_computed(|session| _ = session.try_playback_action(Action::Replay));
-                }
-            }
-            // If the message has already arrived, the edit is a what-if instead of a live action.
-            LiveIntent::ApplyEdits(edits) if matches!(edits[..], [Edit::Touch(..) | Edit::Intervene(_)]) => {
-                self.edit(&edits[0], None)
-            }
-            LiveIntent::ApplyEdits(edits) => {
-                self.try_edit_with(EditScope::FromPlayhead, None, |before, now| {
-                    edits.iter().fold(None, |after, edit| {
-                        edit.applied_to(after.as_ref().unwrap_or(before), focus, now).or(after)
-                    })
-                });
-            }
-            LiveIntent::Suspend(begins) => self.suspend(begins),
-            LiveIntent::NextStep => self.step_live(true),
-            LiveIntent::PreviousStep => self.step_live(false),
+            Sandbox::StartAgain if self.is_plain_sandbox() => self.open_sandbox(entry, nodes, regions),
+            Sandbox::StartAgain | Sandbox::RemoveActions => self.remove_actions(),
         }
+        Ok(Applied::Restarted)
     }
 
     fn open_sandbox(&mut self, entry: &'static Entry, nodes: usize, regions: Option<Lang>) {

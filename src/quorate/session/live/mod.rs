@@ -13,7 +13,6 @@ mod controls;
 mod edits;
 mod present;
 
-pub use edits::LiveIntent;
 pub(super) use present::InterruptedLesson;
 
 use super::compute::INITIAL_SLICES_MAX;
@@ -195,8 +194,7 @@ impl Session {
     }
 
     /// Stops a live run while a menu or dialog is open, or lets it continue if it was playing before.
-    #[doc(hidden)]
-    pub fn suspend(&mut self, begins: bool) {
+    pub(super) fn suspend(&mut self, begins: bool) {
         let Some(live) = &mut self.live else { return };
         if begins {
             live.is_suspended |= std::mem::take(&mut self.playback.playing);

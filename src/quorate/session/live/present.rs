@@ -8,7 +8,7 @@ use crate::model::Time;
 use crate::scenario::Scenario;
 use crate::session::compute::FROZEN_CLOCK;
 use crate::session::displayed_run::event_time;
-use crate::session::{Action, DirtyFlags, Selection, Session};
+use crate::session::{DirtyFlags, Playback, Selection, Session};
 use crate::sim::{RecordKind, RunPosition};
 use crate::status::{LiveStep, steps};
 use std::rc::Rc;
@@ -44,7 +44,7 @@ impl Session {
         self.is_in_present_mode
     }
 
-    /// The session of the lesson that this live run has interrupted. [`Action::Revert`] returns to it.
+    /// The session of the lesson that this live run has interrupted. [`History::Revert`](crate::session::History::Revert) returns to it.
     #[doc(hidden)]
     #[must_use]
     pub fn interrupted_lesson(&self) -> Option<&Self> {
@@ -140,12 +140,12 @@ impl Session {
         let live = std::mem::replace(self, *session);
         self.is_in_present_mode = live.is_in_present_mode;
         self.changed = DirtyFlags { moment: true, run: true, progress: true };
-        self.try_playback_action(Action::Read(live.narrator.reader));
+        self.perform_playback(Playback::Read(live.narrator.reader));
     }
 
     /// Moves a live run to its next or previous presentation step. This ends any comparison with the run before an
     /// edit.
-    pub(super) fn step_live(&mut self, is_forward: bool) {
+    pub(in crate::session) fn step_live(&mut self, is_forward: bool) {
         self.set_playing(false);
         self.selection = Selection::Nothing;
         self.extend_runs_past(self.seekable_end());

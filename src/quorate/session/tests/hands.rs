@@ -25,20 +25,30 @@ fn what_is_done_now_comes_after_all_that_is_on_show() {
     for protocol in ["raft", "two-phase-commit", "paxos"] {
         let mut session = settled(even(protocol), 200);
         for _ in 0..6 {
-            session.apply(Action::Step(3));
+            session.apply(Playback::Step(3));
             let at = session.frame().at;
             let events = session.run().moment().1;
             let before = shown(&session, events);
-            let mut edits = vec![
-                Edit::Crash(node),
-                Edit::CrashUnsent(node),
-                Edit::Pause(node),
-                Edit::Break(FaultKind::Cut { from: cut, to: NodeSet::full(5) }, Span::ms(50)),
-                Edit::Break(FaultKind::Loss { ppm: 1_000_000 }, Span::ms(50)),
-                Edit::Timeout(node, 0),
-                Edit::PutOff(node, 0, Span::ms(50)),
-                Edit::Write(node, Key(1), Some(Value(3))),
-                Edit::Read(node, Key(0)),
+            let mut edits: Vec<Edit> = vec![
+                FaultEdit::crash(node).into(),
+                FaultEdit::CrashUnsent(node).into(),
+                FaultEdit::pause(node).into(),
+                FaultEdit::Start {
+                    kind: FaultKind::Cut { from: cut, to: NodeSet::full(5) },
+                    duration: Some(Span::ms(50)),
+                    is_selected: true,
+                }
+                .into(),
+                FaultEdit::Start {
+                    kind: FaultKind::Loss { ppm: 1_000_000 },
+                    duration: Some(Span::ms(50)),
+                    is_selected: true,
+                }
+                .into(),
+                ManualEdit::Timeout(node, 0).into(),
+                ManualEdit::PutOff(node, 0, Span::ms(50)).into(),
+                ManualEdit::Write(node, Key(1), Some(Value(3))).into(),
+                ManualEdit::Read(node, Key(0)).into(),
             ];
             let touched = session.frame().flights.first().map(InFlightMessage::name);
             let touches = [
@@ -47,7 +57,11 @@ fn what_is_done_now_comes_after_all_that_is_on_show() {
                 MessageAction::Hold,
                 MessageAction::Delay(Span::ms(5)),
             ];
-            edits.extend(touched.into_iter().flat_map(|name| touches.map(|touch| Edit::Touch(name, touch))));
+            edits.extend(
+                touched
+                    .into_iter()
+                    .flat_map(|name| touches.map(|touch| ManualEdit::Touch(name, touch).into())),
+            );
             for change in edits {
                 let told = format!("{protocol} at {at}: {change:?}");
                 edit(&mut session, change);
@@ -55,9 +69,9 @@ fn what_is_done_now_comes_after_all_that_is_on_show() {
                 assert!(session.is_edited(), "{told}");
                 assert!(shown(&session, events) == before, "{told}");
                 assert!(session.frame().at <= at + Span(1), "{told}");
-                session.apply(Action::Undo);
+                session.apply(History::Undo);
                 session.compute_to_completion();
-                session.apply(Action::Seek(at));
+                session.apply(Playback::Seek(at));
             }
         }
     }
@@ -70,7 +84,7 @@ fn decided() -> (Session, NodeId, Vec<MessageName>) {
     let place =
         trace.records().iter().position(|record| record.kind == RecordKind::Decide).expect("a decision");
     let decision = trace.records()[place];
-    session.apply(Action::SeekRecord(place));
+    session.apply(Playback::SeekRecord(place));
     let sent = last_sent_messages(&session.frame().flights, decision.node).collect();
     (session, decision.node, sent)
 }
@@ -88,14 +102,14 @@ fn a_coordinator_that_crashes_having_decided_has_decided() {
         trace.records().iter().filter(of).map(|record| record.kind).collect::<Vec<_>>()
     };
     for (change, end) in
-        [(Edit::Crash(node), RecordKind::Arrive), (Edit::CrashUnsent(node), RecordKind::Vanish)]
+        [(FaultEdit::crash(node), RecordKind::Arrive), (FaultEdit::CrashUnsent(node), RecordKind::Vanish)]
     {
         edit(&mut session, change);
         session.compute_to_completion();
         assert_eq!(session.frame().nodes[node.index()].health, Health::Crashed, "it is on show");
         assert!(session.run().trace().records().iter().any(|record| record.kind == RecordKind::Decide));
         assert_eq!(ends(&session), vec![end; sent.len()]);
-        session.apply(Action::Undo);
+        session.apply(History::Undo);
         session.compute_to_completion();
     }
 }
@@ -107,15 +121,15 @@ fn a_held_message_stands_still_until_it_is_let_go() {
     let flight =
         |session: &Session| session.frame().flights.iter().copied().find(|flight| flight.name() == name);
     let arrives = flight(&session).expect("in flight").arrives;
-    session.apply(Action::Seek(Time(arrives.0 - 4_000)));
+    session.apply(Playback::Seek(Time(arrives.0 - 4_000)));
     let place = flight(&session).expect("in flight").progress(session.frame().at);
     let held_at = session.frame().at;
-    edit(&mut session, Edit::Touch(name, MessageAction::Hold));
+    edit(&mut session, ManualEdit::Touch(name, MessageAction::Hold));
     session.compute_to_completion();
-    session.apply(Action::Seek(Time(arrives.0 + 96_000)));
+    session.apply(Playback::Seek(Time(arrives.0 + 96_000)));
     let held = flight(&session).expect("still there");
     assert!(held.is_held(session.frame().at) && (held.progress(session.frame().at) - place).abs() < 1e-3);
-    edit(&mut session, Edit::Touch(name, MessageAction::Release));
+    edit(&mut session, ManualEdit::Touch(name, MessageAction::Release));
     session.compute_to_completion();
     let released = flight(&session).expect("on its way again");
     assert!(!released.is_held(session.frame().at + Span(1)));
@@ -133,7 +147,7 @@ fn a_timer_that_is_put_off_runs_out_later() {
     let mut session = settled(even("raft"), 50);
     let timer = |session: &Session| session.frame().nodes[2].timer.expect("an election time-out");
     let (code, before) = timer(&session);
-    edit(&mut session, Edit::PutOff(NodeId(2), code, Span::ms(80)));
+    edit(&mut session, ManualEdit::PutOff(NodeId(2), code, Span::ms(80)));
     session.compute_to_completion();
     assert_eq!(timer(&session).1.fires_at, before.fires_at + Span::ms(80));
 }
@@ -143,10 +157,10 @@ fn the_list_knows_what_is_touched_now_and_what_hits_nothing_any_more() {
     let (mut session, node, sent) = decided();
     let at = session.frame().at;
     for change in [
-        Edit::Touch(sent[0], MessageAction::Drop),
-        Edit::Touch(MessageName { nth: 900, ..sent[0] }, MessageAction::Drop),
-        Edit::Timeout(NodeId(1), 0),
-        Edit::Write(NodeId(1), Key(0), None),
+        ManualEdit::Touch(sent[0], MessageAction::Drop),
+        ManualEdit::Touch(MessageName { nth: 900, ..sent[0] }, MessageAction::Drop),
+        ManualEdit::Timeout(NodeId(1), 0),
+        ManualEdit::Write(NodeId(1), Key(0), None),
     ] {
         edit(&mut session, change);
         session.compute_to_completion();
@@ -157,8 +171,8 @@ fn the_list_knows_what_is_touched_now_and_what_hits_nothing_any_more() {
     // A node that is down has no timers, and sends no message that could be dropped.
     let end = Some(Time::ms(600));
     let crash = |node| Fault::new(FaultKind::crash(node), Time(0), end);
-    edit(&mut session, Edit::AddFault(crash(node)));
-    edit(&mut session, Edit::AddFault(crash(NodeId(1))));
+    edit(&mut session, FaultEdit::Add(crash(node)));
+    edit(&mut session, FaultEdit::Add(crash(NodeId(1))));
     session.compute_to_completion();
     assert_eq!(hits(&session)[..3], [None; 3]);
 }
@@ -169,8 +183,8 @@ fn a_touch_that_changes_nothing_is_told_from_one_that_does() {
     let at = session.frame().at;
     let hit = |session: &Session, touch| {
         let mut session = settled((**session.scenario()).clone(), 0);
-        session.apply(Action::Seek(at));
-        edit(&mut session, Edit::Touch(sent[0], touch));
+        session.apply(Playback::Seek(at));
+        edit(&mut session, ManualEdit::Touch(sent[0], touch));
         session.compute_to_completion();
         *hits(&session).last().expect("an intervention")
     };
@@ -179,7 +193,7 @@ fn a_touch_that_changes_nothing_is_told_from_one_that_does() {
     assert_eq!(touches.map(|touch| hit(&session, touch)), [Some(at); 3]);
     // A message that never arrives is neither delivered, nor late, nor doubled.
     let (node, until) = (sent[0].to, Some(Time::ms(600)));
-    edit(&mut session, Edit::AddFault(Fault::new(FaultKind::crash(node), at, until)));
+    edit(&mut session, FaultEdit::Add(Fault::new(FaultKind::crash(node), at, until)));
     session.compute_to_completion();
     assert_eq!(touches.map(|touch| hit(&session, touch)), [None; 3]);
 }

@@ -13,7 +13,7 @@ fn the_run_of_a_row_is_at_its_point_within_15_seconds() {
             let Ok(run) = cluster.run(&row.steps, row.leader) else { continue };
             let (point, mut session) = (survive::steady_state_time(&run), Session::new(run, None));
             session.compute_to_completion();
-            session.apply(Action::Play);
+            session.apply(Playback::Play);
             let mut watched_ms = 0;
             while session.frame().at < point && watched_ms < 60_000 {
                 session.tick(50.0, || true);
@@ -34,7 +34,7 @@ fn the_run_of_a_row_says_that_its_property_broke() {
     let run = survive::Cluster::from_json(ready.document).expect("a cluster").initial_scenario(None);
     let mut session = Session::new(run, None);
     session.compute_to_completion();
-    session.apply(Action::Tell(1));
+    session.apply(Playback::Tell(1));
     session.compute_to_completion();
     let small = session.telling(Lang::En).expect("a stop").caption.small;
     assert!(small.starts_with("“Acknowledged writes survive” was violated at"), "{small}");
