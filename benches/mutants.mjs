@@ -6,7 +6,7 @@ import { execFile } from "node:child_process";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { availableParallelism, tmpdir } from "node:os";
 import { join } from "node:path";
-import ts from "typescript";
+import { parse } from "acorn";
 
 const EXERCISES = ["register", "weighted-vote", "election", "log", "reads"];
 /** @type {Record<string, string[]>} */
@@ -23,22 +23,19 @@ const OPERATORS = {
 
 /**
  * What a piece of code may be replaced with.
- * @param {ts.Node} node
+ * @param {import("acorn").AnyNode} node
+ * @param {boolean} isCondition
+ * @param {(node: import("acorn").Node) => string} text
  * @returns {string[]}
  */
-function replacements(node) {
-  if (ts.isExpressionStatement(node)) return [";"];
-  const { parent } = node;
-  const isCondition =
-    (ts.isIfStatement(parent) && parent.expression === node) || (ts.isConditionalExpression(parent) && parent.condition === node);
+function replacements(node, isCondition, text) {
+  if (node.type === "ExpressionStatement") return [";"];
+  if (node.type === "CallExpression" && /^Math\.(min|max)$/.test(text(node.callee))) return node.arguments.map(text);
   const constants = isCondition ? ["true", "false"] : [];
-  if (ts.isCallExpression(node) && /^Math\.(min|max)$/.test(node.expression.getText())) {
-    return node.arguments.map((argument) => argument.getText());
-  }
-  if (!ts.isBinaryExpression(node)) return constants;
-  const [left, operator, right] = [node.left, node.operatorToken, node.right].map((part) => part.getText());
-  if (operator === "&&" || operator === "||") return [...constants, left, right];
-  return [...constants, ...(OPERATORS[operator] ?? []).map((other) => `${left} ${other} ${right}`)];
+  if (!("operator" in node && "left" in node)) return constants;
+  const [left, right] = [node.left, node.right].map(text);
+  if (node.operator === "&&" || node.operator === "||") return [...constants, left, right];
+  return [...constants, ...(OPERATORS[node.operator] ?? []).map((other) => `${left} ${other} ${right}`)];
 }
 
 /**
@@ -50,19 +47,25 @@ function replacements(node) {
 function mutants(source, earlier) {
   const found = [];
   const brief = (/** @type {string} */ code) => code.replace(/\s+/g, " ");
-  const visit = (/** @type {ts.Node} */ node, /** @type {string} */ within) => {
-    const before = source.slice(0, node.getStart());
-    for (const code of replacements(node)) {
-      const name = `${within}: ${brief(node.getText())} → ${code === ";" ? "dropped" : brief(code)}`;
+  const text = (/** @type {import("acorn").Node} */ node) => source.slice(node.start, node.end);
+  const visit = (/** @type {import("acorn").AnyNode} */ node, /** @type {string} */ within, isCondition = false) => {
+    const before = source.slice(0, node.start);
+    for (const code of replacements(node, isCondition, text)) {
+      const name = `${within}: ${brief(text(node))} → ${code === ";" ? "dropped" : brief(code)}`;
       const twins = found.filter((mutant) => mutant.name.startsWith(name)).length;
       found.push({ name: twins > 0 ? `${name} (${twins + 1})` : name, source: before + code + source.slice(node.end) });
     }
-    node.forEachChild((child) => visit(child, within));
+    const condition = node.type === "IfStatement" || node.type === "ConditionalExpression" ? node.test : undefined;
+    for (const child of Object.values(node).flat()) {
+      if (child?.type) visit(child, within, child === condition);
+    }
   };
-  const file = ts.createSourceFile("node.js", source, ts.ScriptTarget.Latest, true);
+  const file = parse(source, { ecmaVersion: "latest", sourceType: "module", preserveParens: true });
   const code = (/** @type {string} */ text) => text.replace(/\/\/.*|\s/g, "");
-  for (const declared of file.statements.filter(ts.isFunctionDeclaration)) {
-    if (!code(earlier).includes(code(declared.getText()))) visit(declared, declared.name?.text ?? "");
+  for (const statement of file.body) {
+    const declared = statement.type === "ExportNamedDeclaration" ? statement.declaration : statement;
+    if (declared?.type !== "FunctionDeclaration") continue;
+    if (!code(earlier).includes(code(text(statement)))) visit(declared, declared.id.name);
   }
   return found;
 }

@@ -1,23 +1,22 @@
-// Runs `tsc --checkJs` as tsconfig.json sets it up, without the exempt files. `tsc` itself would report the errors of
-// an excluded file as soon as another one imports it.
+// Runs `tsc`, and omits the errors of the exempt files. Excluding them in tsconfig.json would not help, because `tsc`
+// reports the errors of an excluded file as soon as another one imports it.
 
+import { spawnSync } from "node:child_process";
 import { join } from "node:path";
-import { fileURLToPath } from "node:url";
-import ts from "typescript";
 import { EXEMPT } from "./exempt.mjs";
 
-const ROOT = fileURLToPath(new URL("..", import.meta.url));
-const exempt = new Set(EXEMPT.map((file) => join(ROOT, file)));
+const ROOT = join(import.meta.dirname, "..");
+const TSC = join(ROOT, "node_modules/typescript/bin/tsc");
 
-const { config, error } = ts.readConfigFile(join(ROOT, "tsconfig.json"), ts.sys.readFile);
-const { fileNames, options, errors } = ts.parseJsonConfigFileContent(config, ts.sys, ROOT);
-const checked = fileNames.filter((file) => /\.[cm]?js$/.test(file) && !exempt.has(join(file)));
-const program = ts.createProgram(checked, options);
-const diagnostics = ts.sortAndDeduplicateDiagnostics([
-  ...(error ? [error] : errors),
-  ...checked.flatMap((file) => ts.getPreEmitDiagnostics(program, program.getSourceFile(file))),
-]);
+const { status, stdout } = spawnSync(process.execPath, [TSC, "--pretty", "false"], {
+  cwd: ROOT,
+  encoding: "utf8",
+  stdio: ["ignore", "pipe", "inherit"],
+  maxBuffer: Infinity,
+});
+if (status !== 0 && !stdout) throw new Error("tsc stopped without a result.");
 
-const host = { getCanonicalFileName: String, getCurrentDirectory: () => ROOT, getNewLine: () => "\n" };
-console.log(`${ts.formatDiagnostics(diagnostics, host)}Type errors in ${checked.length} files: ${diagnostics.length}.`);
-if (diagnostics.length > 0) process.exitCode = 1;
+// An error starts with `file(line,column)`, and its other lines are indented.
+const errors = stdout.split(/^(?=\S)/m).filter((error) => error && !EXEMPT.some((file) => error.startsWith(`${file}(`)));
+console.log(`${errors.join("")}Type errors: ${errors.length}.`);
+if (errors.length > 0) process.exitCode = 1;

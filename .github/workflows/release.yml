@@ -251,7 +251,7 @@ jobs:
       # Trusted publishing needs npm 11.5.1 or newer, which comes with this Node.
       - uses: actions/setup-node@v5
         with:
-          node-version: ^24.5.0
+          node-version: 26
           registry-url: https://registry.npmjs.org
       - uses: actions/download-artifact@v8
         with:

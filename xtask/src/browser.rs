@@ -15,12 +15,12 @@ use crate::steps::Tier;
 use crate::tools;
 
 /// The oldest version of Node that Playwright supports.
-const NODE_OLDEST: u32 = 20;
+const NODE_OLDEST: u32 = 26;
 
 /// Node.js, which runs the browser tests, the wasm tests and the npm build of wasm-opt.
 pub const NODE: RequiredTool = RequiredTool {
     name: "Node and npm",
-    install_hint: "install Node 20 or newer manually, from your system's packages or nodejs.org",
+    install_hint: "install Node 26 or newer manually, from your system's packages or nodejs.org",
     detect: |_| {
         let version = capture_stdout(Command::new("node").arg("--version"))?;
         let new_enough = machine::major_version(&version)? >= NODE_OLDEST;
@@ -29,7 +29,7 @@ pub const NODE: RequiredTool = RequiredTool {
     },
     install: |_| {
         Err(XtaskError::new(
-            "Install Node 20 or newer with npm (your system's packages or nodejs.org), then run \
+            "Install Node 26 or newer with npm (your system's packages or nodejs.org), then run \
              this again.",
         ))
     },

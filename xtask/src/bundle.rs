@@ -12,7 +12,7 @@ use crate::project::Project;
 /// without them.
 pub fn for_page(project: &Project, folder: &Path) -> XtaskResult {
     if (NODE.detect)(project).is_none() {
-        println!("Node 20 or newer is missing, so this page cannot edit or run nodes written in JavaScript.");
+        println!("Node 26 or newer is missing, so this page cannot edit or run nodes written in JavaScript.");
         return Ok(());
     }
     bundle(project, "page", folder)

@@ -14,7 +14,7 @@ use crate::needs::RequiredTool;
 use crate::process::{XtaskError, XtaskResult, capture_stdout, run};
 use crate::project::Project;
 
-/// The pinned Trunk version. Newer versions need a newer compiler than `rust-version` in Cargo.toml.
+/// The pinned Trunk version: the newest that conda-forge has, which saves building it from source.
 const TRUNK_VERSION: &str = "0.21.14";
 /// The release archives of [`TRUNK_VERSION`] and their SHA-256 checksums, from `manifests/trunk.json` in
 /// taiki-e/install-action. The Linux builds use musl, so they do not depend on the version of glibc.
@@ -89,7 +89,7 @@ pub const WASM_OPT: RequiredTool = RequiredTool {
             npm.arg(project.tools_path("node"));
             run(npm.arg(format!("binaryen@{NPM_BINARYEN_VERSION}"))).map_err(|_| {
                 XtaskError::new(
-                    "wasm-opt is missing. Install Binaryen 121 or newer, or Node 20 or newer with npm, \
+                    "wasm-opt is missing. Install Binaryen 121 or newer, or Node 26 or newer with npm, \
                      then run this again.",
                 )
             })

@@ -6,10 +6,10 @@ runs:
     # A fixed compiler: a newer one has other lints, and changes the size of the first download.
     - shell: bash
       env:
-        VERSION: 1.95.0
+        VERSION: 1.100.1
       run: |
         rustup toolchain install "$VERSION" --no-self-update --profile minimal --component clippy,rustfmt
         rustup default "$VERSION"
     - uses: actions/setup-node@v5
       with:
-        node-version: 22
+        node-version: 26

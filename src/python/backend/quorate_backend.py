@@ -18,7 +18,7 @@ Settings = Mapping[str, Any] | None
 
 #: A frontend calls each hook in the root of the source.
 PAGE = Path("page.tar.gz")
-TOOLS = {"cargo": "Rust (https://rustup.rs)", "node": "Node 20 or newer (https://nodejs.org)"}
+TOOLS = {"cargo": "Rust (https://rustup.rs)", "node": "Node 26 or newer (https://nodejs.org)"}
 
 os.environ["MATURIN_NO_MISSING_BUILD_BACKEND_WARNING"] = "1"
 

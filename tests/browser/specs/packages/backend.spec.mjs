@@ -90,7 +90,7 @@ test("a failed build of the page gives its cause, and leaves no earlier page to 
 
 test("a checkout names the missing tools before it builds", () => {
   rmSync(join(home, "bin/node"));
-  expect(hook("build_sdist")).toEqual(refusal(".* needs Node 20 or newer \\S+ on the PATH."));
+  expect(hook("build_sdist")).toEqual(refusal(".* needs Node 26 or newer \\S+ on the PATH."));
   rmSync(join(home, "bin/cargo"));
   expect(hook("get_requires_for_build_wheel")).toEqual(refusal(".* needs Rust \\S+ and Node .*"));
 });

@@ -18,7 +18,7 @@ const ROOT = fileURLToPath(new URL("../../../../", import.meta.url));
 /** The command that the step `book` uses. */
 const PROGRAM = resolve(ROOT, process.env.QUORATE ?? join(process.env.CARGO_TARGET_DIR ?? "target", "debug/quorate"));
 const TOOLS = join(ROOT, "node_modules/.bin");
-const TSC = `${TOOLS}/tsc --strict --target es2022 --module nodenext --typeRoots "${ROOT}node_modules/@types" --types node`;
+const TSC = `${TOOLS}/tsc --ignoreConfig --strict --target es2022 --module nodenext --typeRoots "${ROOT}node_modules/@types" --types node`;
 const [{ name: SCENARIO, digest: DIGEST }] = GALLERY;
 
 // One worker runs these tests in order, and packs once.
@@ -128,6 +128,6 @@ test("with the README's alias, a program that imports from \"quorate\" works unc
     registry.close();
   }
   writeFileSync(join(aliased, "npm.mts"), frozenProgram().replaceAll('from "quorate-playground"', 'from "quorate"'));
-  await shell(`${TOOLS}/tsc --strict --target es2022 --module nodenext npm.mts && node npm.mjs`, aliased);
+  await shell(`${TOOLS}/tsc --ignoreConfig --strict --target es2022 --module nodenext npm.mts && node npm.mjs`, aliased);
   expect(await shell(`npm run --silent quorate -- run ${SCENARIO} --digest`, aliased)).toBe(DIGEST);
 });

@@ -360,7 +360,7 @@ plain("the types fit what the functions take and give", { tag: "@full" }, async 
     // An end that is no number is seen before anything runs.
     const wrong = "// @ts-expect-error\nquorate.run(value0, { until: \"soon\" });";
     writeFileSync(join(folder, "given.mts"), ["import * as quorate from \"quorate-playground\";", ...values, asked, wrong].join("\n"));
-    npx(`tsc --noEmit --strict --target es2022 --module nodenext "${join(folder, "given.mts")}"`);
+    npx(`tsc --ignoreConfig --noEmit --strict --target es2022 --module nodenext "${join(folder, "given.mts")}"`);
   } finally {
     rmSync(folder, { recursive: true });
   }

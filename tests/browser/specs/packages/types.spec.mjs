@@ -3,10 +3,10 @@
 import { expect, test } from "@playwright/test";
 import { execFileSync, spawnSync } from "node:child_process";
 import { copyFileSync, writeFileSync } from "node:fs";
-import { createRequire } from "node:module";
+import { fileURLToPath } from "node:url";
 
 const ROOT = new URL("../../../../", import.meta.url);
-const TSC = createRequire(import.meta.url).resolve("typescript/bin/tsc");
+const TSC = fileURLToPath(new URL("node_modules/typescript/bin/tsc", ROOT));
 const PROGRAM = `
 import type { Beat, Claim, Found } from "./index.js";
 export const duration = (found: Found): number | undefined => found.scenario.duration;
@@ -18,7 +18,7 @@ test("the generated types compile, and fields keep their released types", () => 
   writeFileSync(test.info().outputPath("scenario.d.ts"), types);
   writeFileSync(test.info().outputPath("program.ts"), PROGRAM);
   copyFileSync(new URL("src/js/index.d.ts", ROOT), test.info().outputPath("index.d.ts"));
-  const args = [TSC, "--noEmit", "--strict", "--target", "es2022", "--module", "nodenext", "program.ts"];
+  const args = [TSC, "--ignoreConfig", "--noEmit", "--strict", "--target", "es2022", "--module", "nodenext", "program.ts"];
   const { status, stdout } = spawnSync(process.execPath, args, { cwd: test.info().outputDir, encoding: "utf8" });
   expect(status, stdout).toBe(0);
 });
