@@ -7,7 +7,7 @@ use crate::model::{
 use crate::model::{Flaw, NoticeLevel, RuleSpec, Setting, TimerSpec};
 
 /// Converts the messages, timers, writes and rules of an inner protocol `I` to those of an outer protocol `O`.
-pub struct InnerProtocolAdapter<I: Protocol, O: Protocol> {
+pub(crate) struct InnerProtocolAdapter<I: Protocol, O: Protocol> {
     /// Wraps an inner message in an outer message.
     pub wrap_message: fn(I::Message) -> O::Message,
     /// Wraps an inner timer in an outer timer.
@@ -20,7 +20,7 @@ pub struct InnerProtocolAdapter<I: Protocol, O: Protocol> {
 }
 
 /// An inner node's output that the outer node has to handle.
-pub enum InnerOutput {
+pub(crate) enum InnerOutput {
     /// An answer to a client.
     Reply(RequestId, Outcome),
     /// The inner protocol has committed this entry at this log index.
@@ -29,7 +29,7 @@ pub enum InnerOutput {
 
 impl<I: Protocol, O: Protocol> InnerProtocolAdapter<I, O> {
     /// Forwards an inner node's effects in order, except for replies and decisions, which are passed to `on_output`.
-    pub fn forward_effects(
+    pub(crate) fn forward_effects(
         &self,
         effects: &mut Effects<I>,
         ctx: &mut StepContext<'_, O>,
@@ -60,7 +60,7 @@ impl<I: Protocol, O: Protocol> InnerProtocolAdapter<I, O> {
 /// Shifts the numeric type code of a traced message or protocol rule by `by`, because the inner protocol's codes
 /// follow those of the outer protocol.
 #[must_use]
-pub const fn with_code_offset(fact: Fact, by: u8) -> Fact {
+pub(crate) const fn with_code_offset(fact: Fact, by: u8) -> Fact {
     Fact { code: fact.code.saturating_add(by), args: fact.args }
 }
 
@@ -85,7 +85,7 @@ joined!(joined_rules, RuleSpec, "Two tables of rules as one.");
 /// Copies an embedded protocol's rule descriptions, lowering their importance from `Notable` to `Step` so that its
 /// events are not highlighted.
 #[must_use]
-pub const fn demote_notable_rules<const N: usize>(rules: &[RuleSpec]) -> [RuleSpec; N] {
+pub(crate) const fn demote_notable_rules<const N: usize>(rules: &[RuleSpec]) -> [RuleSpec; N] {
     let mut all = [rules[0]; N];
     let mut place = 0;
     while place < N {

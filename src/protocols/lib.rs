@@ -8,29 +8,29 @@ pub mod catalogue;
 #[cfg(test)]
 mod disk_tests;
 mod inside;
-pub mod locking;
+ mod locking;
 mod papers;
 mod redirects;
 #[cfg(test)]
 pub(crate) mod rig;
 
 // The protocols. The list in `catalogue/mod.rs` puts them into the menus.
-pub mod abd;
+ mod abd;
 pub mod average;
-pub mod caspaxos;
-pub mod commit;
-pub mod dynamic_voting;
+ mod caspaxos;
+ mod commit;
+ mod dynamic_voting;
 #[doc(hidden)]
 pub mod failover;
-pub mod lock_service;
-pub mod majority_lock;
-pub mod multi_paxos;
+ mod lock_service;
+ mod majority_lock;
+ mod multi_paxos;
 pub mod paxos;
-pub mod pbft;
-pub mod primary_backup;
+ mod pbft;
+ mod primary_backup;
 pub mod raft;
-pub mod replicated_commit;
+ mod replicated_commit;
 pub mod tendermint;
-pub mod versions;
-pub mod vote;
-pub mod zab;
+ mod versions;
+ mod vote;
+ mod zab;

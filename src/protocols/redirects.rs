@@ -12,7 +12,7 @@ const REQUESTS_PER_CLEANUP: usize = 256;
 
 /// The requests that were redirected to another node, each with caller-defined data.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub struct RedirectTracker<T> {
+pub(crate) struct RedirectTracker<T> {
     /// The time of each request's latest attempt, and its data.
     requests: BTreeMap<RequestId, (LocalTime, T)>,
     /// The tracked requests, ordered by the time of their latest attempt.
@@ -21,7 +21,7 @@ pub struct RedirectTracker<T> {
 
 impl<T: Default> RedirectTracker<T> {
     /// Records an attempt at a request. Returns the request's data if this is a retry, or `None` on the first attempt.
-    pub fn record_attempt(&mut self, request: RequestId, now: LocalTime) -> Option<&mut T> {
+    pub(crate) fn record_attempt(&mut self, request: RequestId, now: LocalTime) -> Option<&mut T> {
         if !self.requests.contains_key(&request) {
             if self.requests.len() % REQUESTS_PER_CLEANUP == REQUESTS_PER_CLEANUP - 1 {
                 while let Some(&(last, old)) = self.by_age.first()
@@ -42,7 +42,7 @@ impl<T: Default> RedirectTracker<T> {
     }
 
     /// Forgets a request, for example because the other node has received it. The next attempt counts as the first.
-    pub fn forget(&mut self, request: RequestId) {
+    pub(crate) fn forget(&mut self, request: RequestId) {
         if let Some((last, _)) = self.requests.remove(&request) {
             self.by_age.remove(&(last, request));
         }
@@ -52,7 +52,7 @@ impl<T: Default> RedirectTracker<T> {
 impl RedirectTracker<u32> {
     /// Returns the node to redirect a client to. The first attempt gets `preferred`, and each retry gets the next
     /// candidate.
-    pub fn redirect_target(
+    pub(crate) fn redirect_target(
         &mut self,
         request: RequestId,
         now: LocalTime,

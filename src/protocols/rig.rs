@@ -21,11 +21,11 @@ mod effects;
 mod fault_injection;
 pub mod invariants;
 
-pub use fault_injection::FaultInjectionTest;
+pub(crate) use fault_injection::FaultInjectionTest;
 use fault_injection::FaultInjector;
 
 /// Returns the ID of node `S1`, `S2` and so on, numbered from 1 as in the papers.
-pub fn s(number: u8) -> NodeId {
+pub(crate) fn s(number: u8) -> NodeId {
     NodeId(number - 1)
 }
 
@@ -35,17 +35,17 @@ pub fn write(value: u32) -> Op {
 }
 
 /// Returns the properties that the catalogue lists for the protocol.
-pub fn properties<P: Protocol>() -> Vec<Box<dyn Property>> {
+pub(crate) fn properties<P: Protocol>() -> Vec<Box<dyn Property>> {
     (catalogue_entry::<P>().properties)()
 }
 
 /// The protocol's entry in the catalogue.
-pub fn catalogue_entry<P: Protocol>() -> &'static catalogue::Entry {
+pub(crate) fn catalogue_entry<P: Protocol>() -> &'static catalogue::Entry {
     catalogue::find(P::SPEC.id).expect("registered")
 }
 
 /// A message that has been sent and not yet delivered.
-pub struct RigMessage<P: Protocol> {
+pub(crate) struct RigMessage<P: Protocol> {
     /// The sender.
     pub from: NodeId,
     /// The receiver.
@@ -63,7 +63,7 @@ struct RigNode<P: Protocol> {
 }
 
 /// A test cluster whose messages, timers and crashes are controlled manually.
-pub struct Rig<P: Protocol> {
+pub(crate) struct Rig<P: Protocol> {
     config: P::Config,
     settings: Settings,
     initial_weights: Vec<u8>,
@@ -127,23 +127,23 @@ impl<P: Protocol> Nodes for RigCluster<P> {
 
 impl<P: Protocol> Rig<P> {
     /// Starts a cluster with equal weights, majority quorums and default settings.
-    pub fn majority(nodes: usize) -> Self {
+    pub(crate) fn majority(nodes: usize) -> Self {
         Self::with_settings(nodes, |_| {})
     }
 
     /// Starts a cluster with equal weights and majority quorums, letting `tune` change settings or enable flaws.
-    pub fn with_settings(nodes: usize, tune: impl FnOnce(&mut Settings)) -> Self {
+    pub(crate) fn with_settings(nodes: usize, tune: impl FnOnce(&mut Settings)) -> Self {
         let thresholds = vec![nodes as u32 / 2 + 1; P::SPEC.phases.len()];
         Self::new(&vec![1; nodes], &thresholds, tune)
     }
 
     /// Starts a cluster with the given weights and quorum thresholds.
-    pub fn new(weights: &[u8], thresholds: &[u32], tune: impl FnOnce(&mut Settings)) -> Self {
+    pub(crate) fn new(weights: &[u8], thresholds: &[u32], tune: impl FnOnce(&mut Settings)) -> Self {
         Self::with_planned_configs(weights, thresholds, &[], tune)
     }
 
     /// Starts a cluster that can switch to any of the quorum rules in `later` through a membership change.
-    pub fn with_planned_configs(
+    pub(crate) fn with_planned_configs(
         weights: &[u8],
         thresholds: &[u32],
         later: &[Rule],
@@ -195,18 +195,18 @@ impl<P: Protocol> Rig<P> {
     }
 
     /// Makes the test cluster check `properties` whenever a node has handled an input.
-    pub fn with_property_checks(mut self, properties: Vec<Box<dyn Property>>) -> Self {
+    pub(crate) fn with_property_checks(mut self, properties: Vec<Box<dyn Property>>) -> Self {
         self.monitor = Monitor::new(properties);
         self
     }
 
     /// Checks all properties that the catalogue lists for the protocol.
-    pub fn watch_all(self) -> Self {
+    pub(crate) fn watch_all(self) -> Self {
         self.with_property_checks(properties::<P>())
     }
 
     /// Checks only the properties that the protocol guarantees without further assumptions.
-    pub fn watch_guaranteed(self) -> Self {
+    pub(crate) fn watch_guaranteed(self) -> Self {
         let mut promised = properties::<P>();
         // A rig can fire timers at any time.
         let plan = Plan { timers_by_hand: true, ..Plan::calm(self.cluster.rule.clone(), 0) };
@@ -219,20 +219,20 @@ impl<P: Protocol> Rig<P> {
 
     /// Checks all properties except integrity and validity. Use it with
     /// [`restart_with_disk`](Self::restart_with_disk), whose disk contents were never requested or broadcast.
-    pub fn watch_with_preloaded_disks(self) -> Self {
+    pub(crate) fn watch_with_preloaded_disks(self) -> Self {
         let mut properties = properties::<P>();
         properties.retain(|property| !["integrity", "validity"].contains(&property.word().id));
         self.with_property_checks(properties)
     }
 
     /// Calls a protocol's own invariants after each step of a node.
-    pub fn after_each(mut self, check: fn(&P, &P::Config)) -> Self {
+    pub(crate) fn after_each(mut self, check: fn(&P, &P::Config)) -> Self {
         self.invariant_check = Some(check);
         self
     }
 
     /// Makes subsequent disk writes wait for [`Rig::complete_write`].
-    pub fn slow_disks(mut self) -> Self {
+    pub(crate) fn slow_disks(mut self) -> Self {
         self.slow_disks = true;
         self
     }
@@ -240,34 +240,34 @@ impl<P: Protocol> Rig<P> {
     // Actions on the rig.
 
     /// Delivers the oldest message from `from` to `to`. Panics if there is none.
-    pub fn deliver(&mut self, from: NodeId, to: NodeId) {
+    pub(crate) fn deliver(&mut self, from: NodeId, to: NodeId) {
         assert!(self.try_deliver(from, to), "nothing is on its way from {from} to {to}");
     }
 
     /// Delivers the oldest message from one node to another, if there is one.
-    pub fn try_deliver(&mut self, from: NodeId, to: NodeId) -> bool {
+    pub(crate) fn try_deliver(&mut self, from: NodeId, to: NodeId) -> bool {
         let index = self.in_flight.iter().position(|pending| pending.from == from && pending.to == to);
         index.inspect(|index| self.deliver_at(*index)).is_some()
     }
 
     /// Delivers the in-flight message at `index`, where 0 is the oldest. The message is lost if its receiver is down.
-    pub fn deliver_at(&mut self, index: usize) {
+    pub(crate) fn deliver_at(&mut self, index: usize) {
         let Some(RigMessage { from, to, message }) = self.in_flight.remove(index) else { return };
         self.inject(from, to, message);
     }
 
     /// Hands a message to a node, whether or not anybody sent it.
-    pub fn inject(&mut self, from: NodeId, to: NodeId, message: impl Into<P::Message>) {
+    pub(crate) fn inject(&mut self, from: NodeId, to: NodeId, message: impl Into<P::Message>) {
         self.input(to, Input::Message { from, message: message.into() });
     }
 
     /// Delivers all messages in flight, and the messages that they cause, until none is left.
-    pub fn deliver_all(&mut self) {
+    pub(crate) fn deliver_all(&mut self) {
         self.deliver_where(|_| true);
     }
 
     /// Delivers matching messages, oldest first, until none are left. This includes messages sent in response.
-    pub fn deliver_where(&mut self, fits: impl Fn(&RigMessage<P>) -> bool) {
+    pub(crate) fn deliver_where(&mut self, fits: impl Fn(&RigMessage<P>) -> bool) {
         for _ in 0..100_000 {
             let Some(index) = self.in_flight.iter().position(&fits) else { return };
             self.deliver_at(index);
@@ -276,58 +276,58 @@ impl<P: Protocol> Rig<P> {
     }
 
     /// Delivers the messages in flight between some nodes, until none is left.
-    pub fn deliver_among(&mut self, nodes: &[NodeId]) {
+    pub(crate) fn deliver_among(&mut self, nodes: &[NodeId]) {
         self.deliver_where(|pending| nodes.contains(&pending.from) && nodes.contains(&pending.to));
     }
 
     /// Drops all messages in flight.
-    pub fn drop_all(&mut self) {
+    pub(crate) fn drop_all(&mut self) {
         self.in_flight.clear();
     }
 
     /// Drops all messages that a node has sent.
-    pub fn drop_from(&mut self, node: NodeId) {
+    pub(crate) fn drop_from(&mut self, node: NodeId) {
         self.in_flight.retain(|pending| pending.from != node);
     }
 
     /// Drops all messages in flight to a node.
-    pub fn drop_to(&mut self, node: NodeId) {
+    pub(crate) fn drop_to(&mut self, node: NodeId) {
         self.in_flight.retain(|pending| pending.to != node);
     }
 
     /// Drops all messages in flight between two nodes, either way.
-    pub fn drop_between(&mut self, a: NodeId, b: NodeId) {
+    pub(crate) fn drop_between(&mut self, a: NodeId, b: NodeId) {
         self.in_flight.retain(|pending| ![(a, b), (b, a)].contains(&(pending.from, pending.to)));
     }
 
     /// Duplicates the oldest message from `from` to `to`, and queues the copy last.
-    pub fn duplicate(&mut self, from: NodeId, to: NodeId) {
+    pub(crate) fn duplicate(&mut self, from: NodeId, to: NodeId) {
         let found = self.in_flight.iter().find(|pending| pending.from == from && pending.to == to);
         let message = found.map(|pending| pending.message.clone()).expect("nothing is on its way");
         self.in_flight.push_back(RigMessage { from, to, message });
     }
 
     /// Removes and returns the oldest message from `from` to `to`, so that it can be injected later.
-    pub fn take_message(&mut self, from: NodeId, to: NodeId) -> P::Message {
+    pub(crate) fn take_message(&mut self, from: NodeId, to: NodeId) -> P::Message {
         let index = self.in_flight.iter().position(|pending| pending.from == from && pending.to == to);
         index.and_then(|index| self.in_flight.remove(index)).expect("nothing is on its way").message
     }
 
     /// Fires a timer. Panics if the timer is not set.
-    pub fn timeout(&mut self, node: NodeId, timer: P::Timer) {
+    pub(crate) fn timeout(&mut self, node: NodeId, timer: P::Timer) {
         let set = self.timer(node, timer);
         assert!(set.is_some(), "{timer:?} of {node} is not set");
         self.fire(node, timer);
     }
 
     /// Fires a timer even if it is not set.
-    pub fn fire(&mut self, node: NodeId, timer: P::Timer) {
+    pub(crate) fn fire(&mut self, node: NodeId, timer: P::Timer) {
         self.cluster.nodes[node.index()].timers.remove(&timer.code());
         self.input(node, Input::Timer(timer));
     }
 
     /// Sends a client request to a node and returns the request's ID.
-    pub fn request(&mut self, node: NodeId, op: Op) -> RequestId {
+    pub(crate) fn request(&mut self, node: NodeId, op: Op) -> RequestId {
         self.last_request_seq += 1;
         let id = RequestId { client: ClientId(0), seq: self.last_request_seq };
         self.request_as(node, id, op);
@@ -335,7 +335,7 @@ impl<P: Protocol> Rig<P> {
     }
 
     /// Sends a client request with a given ID, for example to retry it.
-    pub fn request_as(&mut self, node: NodeId, id: RequestId, op: Op) {
+    pub(crate) fn request_as(&mut self, node: NodeId, id: RequestId, op: Op) {
         let command = Command { request: id, op };
         if !self.requested_commands.contains(&command) {
             self.requested_commands.push(command);
@@ -346,7 +346,7 @@ impl<P: Protocol> Rig<P> {
     }
 
     /// Stops a node; its messages stay in flight.
-    pub fn crash(&mut self, node: NodeId) {
+    pub(crate) fn crash(&mut self, node: NodeId) {
         let site = &mut self.cluster.nodes[node.index()];
         site.up = false;
         site.pending_writes = Writes::default();
@@ -354,7 +354,7 @@ impl<P: Protocol> Rig<P> {
     }
 
     /// Starts a node from its disk.
-    pub fn restart(&mut self, node: NodeId) {
+    pub(crate) fn restart(&mut self, node: NodeId) {
         let mut out = std::mem::take(&mut self.effects_buffer);
         let now = self.now();
         let site = &mut self.cluster.nodes[node.index()];
@@ -368,7 +368,7 @@ impl<P: Protocol> Rig<P> {
 
     /// Replaces the weights and thresholds on all nodes at once, as if an operator had edited their configuration
     /// files.
-    pub fn set_weights(&mut self, weights: &[u8], thresholds: &[u32]) {
+    pub(crate) fn set_weights(&mut self, weights: &[u8], thresholds: &[u32]) {
         self.cluster.rule = Rule::new(weights, thresholds);
         let topology = Topology::default();
         let setup = Setup::new(&self.cluster.rule, &topology, &self.settings);
@@ -376,7 +376,7 @@ impl<P: Protocol> Rig<P> {
     }
 
     /// Crashes a node, replaces the contents of its disk, and starts it again.
-    pub fn restart_with_disk(&mut self, node: NodeId, disk: P::Durable) {
+    pub(crate) fn restart_with_disk(&mut self, node: NodeId, disk: P::Durable) {
         self.crash(node);
         self.cluster.nodes[node.index()].disk = disk;
         self.restart(node);
@@ -385,84 +385,84 @@ impl<P: Protocol> Rig<P> {
     // Views of the rig.
 
     /// Returns a node's protocol state.
-    pub fn node(&self, node: NodeId) -> &P {
+    pub(crate) fn node(&self, node: NodeId) -> &P {
         &self.cluster.nodes[node.index()].node
     }
 
     /// The contents of a node's disk.
-    pub fn disk(&self, node: NodeId) -> &P::Durable {
+    pub(crate) fn disk(&self, node: NodeId) -> &P::Durable {
         &self.cluster.nodes[node.index()].disk
     }
 
     /// Returns the view of a node that property checks use.
-    pub fn inspect(&self, node: NodeId) -> Inspection<'_> {
+    pub(crate) fn inspect(&self, node: NodeId) -> Inspection<'_> {
         self.cluster.inspect(node)
     }
 
     /// Every node of the cluster.
-    pub fn ids(&self) -> impl Iterator<Item = NodeId> + use<P> {
+    pub(crate) fn ids(&self) -> impl Iterator<Item = NodeId> + use<P> {
         NodeId::all(self.cluster.nodes.len())
     }
 
     /// Returns whether a node is running.
-    pub fn is_up(&self, node: NodeId) -> bool {
+    pub(crate) fn is_up(&self, node: NodeId) -> bool {
         self.cluster.nodes[node.index()].up
     }
 
     /// The configuration of the run.
-    pub fn config(&self) -> &P::Config {
+    pub(crate) fn config(&self) -> &P::Config {
         &self.config
     }
 
     /// The messages in flight, oldest first.
-    pub fn in_flight(&self) -> &VecDeque<RigMessage<P>> {
+    pub(crate) fn in_flight(&self) -> &VecDeque<RigMessage<P>> {
         &self.in_flight
     }
 
     /// Returns the timeout range of a node's timer, or `None` if the timer is not set.
-    pub fn timer(&self, node: NodeId, timer: P::Timer) -> Option<SpanRange> {
+    pub(crate) fn timer(&self, node: NodeId, timer: P::Timer) -> Option<SpanRange> {
         self.cluster.nodes[node.index()].timers.get(&timer.code()).map(|(_, range)| *range)
     }
 
     /// Returns every decision so far as the deciding node, the log index and the decided command.
-    pub fn decisions(&self) -> &[(NodeId, Index, Command)] {
+    pub(crate) fn decisions(&self) -> &[(NodeId, Index, Command)] {
         &self.decisions
     }
 
     /// Returns every reply to a client so far as the replying node, the request's ID and the outcome.
-    pub fn replies(&self) -> &[(NodeId, RequestId, Outcome)] {
+    pub(crate) fn replies(&self) -> &[(NodeId, RequestId, Outcome)] {
         &self.replies
     }
 
     /// The last answer to a request.
-    pub fn reply(&self, id: RequestId) -> Option<Outcome> {
+    pub(crate) fn reply(&self, id: RequestId) -> Option<Outcome> {
         self.replies.iter().rfind(|(_, request, _)| *request == id).map(|(_, _, outcome)| *outcome)
     }
 
     /// Returns the names of the protocol rules that a node has reported as reasons for its actions, oldest first.
-    pub fn fired_rules(&self, node: NodeId) -> Vec<&'static str> {
+    pub(crate) fn fired_rules(&self, node: NodeId) -> Vec<&'static str> {
         let fired = self.fired_rule_log.iter().filter(|(at, _)| *at == node);
         fired.map(|(_, fact)| P::SPEC.rules[usize::from(fact.code)].name).collect()
     }
 
     /// Returns how often a node has reported the named protocol rule as the reason for an action.
-    pub fn times_fired(&self, node: NodeId, rule: &str) -> usize {
+    pub(crate) fn times_fired(&self, node: NodeId, rule: &str) -> usize {
         self.fired_rules(node).into_iter().filter(|name| *name == rule).count()
     }
 
     /// The names of the messages on their way from one node to another, oldest first.
-    pub fn in_flight_names(&self, from: NodeId, to: NodeId) -> Vec<&'static str> {
+    pub(crate) fn in_flight_names(&self, from: NodeId, to: NodeId) -> Vec<&'static str> {
         let parcels = self.in_flight.iter().filter(|pending| pending.from == from && pending.to == to);
         parcels.map(|pending| P::SPEC.messages[usize::from(pending.message.brief().code)].name).collect()
     }
 
     /// The violations found so far.
-    pub fn violations(&self) -> &[Violation] {
+    pub(crate) fn violations(&self) -> &[Violation] {
         self.monitor.violations()
     }
 
     /// Returns the IDs of the violated properties, in order of detection.
-    pub fn violated_properties(&self) -> Vec<&'static str> {
+    pub(crate) fn violated_properties(&self) -> Vec<&'static str> {
         self.violations().iter().map(|violation| violation.property.id).collect()
     }
 
@@ -488,7 +488,7 @@ impl<P: Protocol> Rig<P> {
 
 /// The relative frequencies of the events in a random test run.
 #[derive(Clone, Copy, Debug)]
-pub struct RandomEventMix {
+pub(crate) struct RandomEventMix {
     /// The relative frequency of delivering a random message.
     pub deliver: u32,
     /// The relative frequency of dropping a random message.
@@ -530,18 +530,18 @@ impl Default for RandomEventMix {
 
 impl RandomEventMix {
     /// Returns a mix with slow disks and more crashes, so that crashes often fall between a message and a disk write.
-    pub fn over_slow_disks() -> Self {
+    pub(crate) fn over_slow_disks() -> Self {
         Self { complete_write: 800, crash: 30, restart: 90, ..Self::default() }
     }
 }
 
 /// A small random number generator for tests (splitmix64).
 #[derive(Clone, Copy, Debug)]
-pub struct TestRng(pub u64);
+pub(crate) struct TestRng(pub u64);
 
 impl TestRng {
     /// Returns a random number below `bound`.
-    pub fn below(&mut self, bound: usize) -> usize {
+    pub(crate) fn below(&mut self, bound: usize) -> usize {
         self.0 = self.0.wrapping_add(0x9e37_79b9_7f4a_7c15);
         let mut z = self.0;
         z = (z ^ z >> 30).wrapping_mul(0xbf58_476d_1ce4_e5b9);
@@ -552,7 +552,7 @@ impl TestRng {
 
 impl<P: Protocol> Rig<P> {
     /// Takes `steps` random steps; the same seed gives the same run. Stops at the first violation.
-    pub fn run_random_steps(&mut self, seed: u64, steps: u32, mix: RandomEventMix) {
+    pub(crate) fn run_random_steps(&mut self, seed: u64, steps: u32, mix: RandomEventMix) {
         self.slow_disks |= mix.complete_write > 0;
         let mut rng = TestRng(seed);
         let frequencies =

@@ -9,7 +9,7 @@ use std::collections::BTreeMap;
 use std::hash::{Hash, Hasher};
 
 /// The name and description of Raft's Election Safety property.
-pub static ELECTION_SAFETY: PropertySpec = PropertySpec {
+pub(crate) static ELECTION_SAFETY: PropertySpec = PropertySpec {
     id: "election-safety",
     name: text!("Election Safety"),
     statement: text!("at most one leader is elected in a term"),

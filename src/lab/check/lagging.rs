@@ -67,7 +67,7 @@ pub fn cut_off_at_end(run: &dyn SimulatedRun) -> NodeSet {
 /// Returns whether the cluster is stuck at the end of a finished run, even if no deadline has passed yet. This is
 /// determined by continuing a copy of the run.
 #[must_use]
-pub fn ends_without_service(run: &dyn SimulatedRun) -> bool {
+pub(crate) fn ends_without_service(run: &dyn SimulatedRun) -> bool {
     ServiceStatus::of(run) == ServiceStatus::Stuck
 }
 

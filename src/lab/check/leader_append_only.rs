@@ -5,7 +5,7 @@ use crate::model::{Arg, Index, Inspection, NodeSet, PropertySpec, Witness};
 use crate::sim::{Nodes, ObservedStep};
 
 /// The name and description of Raft's Leader Append-Only property.
-pub static LEADER_APPEND_ONLY: PropertySpec = PropertySpec {
+pub(crate) static LEADER_APPEND_ONLY: PropertySpec = PropertySpec {
     id: "leader-append-only",
     name: text!("Leader Append-Only"),
     statement: text!("a leader never overwrites or deletes entries in its log"),

@@ -8,7 +8,7 @@ use crate::quorum::Phase;
 use crate::sim::{Nodes, ObservedStep};
 
 /// The name and description of Raft's Leader Completeness property.
-pub static LEADER_COMPLETENESS: PropertySpec = PropertySpec {
+pub(crate) static LEADER_COMPLETENESS: PropertySpec = PropertySpec {
     id: "leader-completeness",
     name: text!("Leader Completeness"),
     statement: text!("an entry committed in one term is present in the log of every leader of a later term"),

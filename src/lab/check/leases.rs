@@ -8,7 +8,7 @@ use crate::sim::{Nodes, ObservedStep};
 use std::collections::BTreeMap;
 
 /// The name and description of [`LeaseExclusion`].
-pub static LEASE_EXCLUSION: PropertySpec = PropertySpec {
+pub(crate) static LEASE_EXCLUSION: PropertySpec = PropertySpec {
     id: "lease-exclusion",
     name: text!("One lease at a time"),
     statement: text!(
@@ -18,7 +18,7 @@ pub static LEASE_EXCLUSION: PropertySpec = PropertySpec {
 };
 
 /// The name and description of [`NoLateWrites`].
-pub static NO_LATE_WRITES: PropertySpec = PropertySpec {
+pub(crate) static NO_LATE_WRITES: PropertySpec = PropertySpec {
     id: "no-late-writes",
     name: text!("No writes after lease expiry"),
     statement: text!("a node that knows its lease has expired sends no more writes under that lease"),

@@ -6,7 +6,7 @@ use crate::sim::{Nodes, ObservedStep};
 use std::collections::BTreeMap;
 
 /// The name and description of Raft's Log Matching property.
-pub static LOG_MATCHING: PropertySpec = PropertySpec {
+pub(crate) static LOG_MATCHING: PropertySpec = PropertySpec {
     id: "log-matching",
     name: text!("Log Matching"),
     statement: text!(

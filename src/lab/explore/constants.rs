@@ -29,7 +29,7 @@ pub struct Constants {
 impl Constants {
     /// The model that the constants belong to.
     #[must_use]
-    pub const fn model(&self) -> &'static str {
+    pub(crate) const fn model(&self) -> &'static str {
         self.model_id
     }
 

@@ -279,7 +279,7 @@ impl Explorer {
 
     /// The system that is explored.
     #[must_use]
-    pub fn system(&self) -> &dyn System {
+    fn system(&self) -> &dyn System {
         self.system.as_ref()
     }
 

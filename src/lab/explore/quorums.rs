@@ -4,7 +4,7 @@ use super::error::ExploreError;
 use std::fmt;
 
 /// The largest number of sets in a quorum system.
-pub const SETS_MAX: usize = 64;
+pub(crate) const SETS_MAX: usize = 64;
 
 /// A quorum system, stored as a sorted list of bit masks of acceptors. The quorums need not overlap, because the
 /// search determines whether the protocol is safe with them.
@@ -18,7 +18,7 @@ impl Quorums {
     ///
     /// # Errors
     /// If there is no such set, or there are more than [`SETS_MAX`].
-    pub fn weighted(weights: &[u8], threshold: u32) -> Result<Self, ExploreError> {
+    pub(crate) fn weighted(weights: &[u8], threshold: u32) -> Result<Self, ExploreError> {
         let weight = |set: u32| -> u32 {
             let members = weights.iter().enumerate().filter(|(place, _)| set >> place & 1 == 1);
             members.map(|(_, weight)| u32::from(*weight)).sum()
@@ -33,7 +33,7 @@ impl Quorums {
     ///
     /// # Errors
     /// Returns an error if there are more than [`SETS_MAX`] majorities.
-    pub fn majorities(acceptors: usize) -> Result<Self, ExploreError> {
+    fn majorities(acceptors: usize) -> Result<Self, ExploreError> {
         Self::weighted(&vec![1; acceptors], acceptors as u32 / 2 + 1)
     }
 
@@ -72,25 +72,25 @@ impl Quorums {
 
     /// Returns the quorums as bit masks of acceptors.
     #[must_use]
-    pub fn sets(&self) -> &[u32] {
+    pub(crate) fn sets(&self) -> &[u32] {
         &self.sets
     }
 
     /// Returns whether the acceptors in the bit mask `set` include a quorum.
     #[must_use]
-    pub fn has_quorum_in(&self, set: u32) -> bool {
+    pub(crate) fn has_quorum_in(&self, set: u32) -> bool {
         self.sets.iter().any(|quorum| quorum & !set == 0)
     }
 
     /// The number of quorums that a set contains.
     #[must_use]
-    pub fn count_within(&self, set: u32) -> u64 {
+    pub(crate) fn count_within(&self, set: u32) -> u64 {
         self.sets.iter().filter(|quorum| **quorum & !set == 0).count() as u64
     }
 
     /// Whether a permutation of the acceptors leaves the quorum system unchanged.
     #[must_use]
-    pub fn is_invariant_under(&self, permutation: &[u8]) -> bool {
+    pub(crate) fn is_invariant_under(&self, permutation: &[u8]) -> bool {
         self.sets.iter().all(|set| {
             let members = permutation.iter().enumerate().filter(|(place, _)| set >> place & 1 == 1);
             let image = members.fold(0, |image, (_, to)| image | 1u32 << to);

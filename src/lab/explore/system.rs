@@ -28,19 +28,19 @@ pub struct StateProperty {
 impl StateProperty {
     /// A property that must hold in all states.
     #[must_use]
-    pub const fn always(word: &'static PropertySpec) -> Self {
+    pub(crate) const fn always(word: &'static PropertySpec) -> Self {
         Self { expect: Expect::Always, word }
     }
 
     /// A property that should hold in some state.
     #[must_use]
-    pub const fn sometimes(word: &'static PropertySpec) -> Self {
+    pub(crate) const fn sometimes(word: &'static PropertySpec) -> Self {
         Self { expect: Expect::Sometimes, word }
     }
 }
 
 /// The maximum number of properties in a system, because their results are stored in a bit mask.
-pub const PROPERTIES_MAX: usize = 32;
+pub(crate) const PROPERTIES_MAX: usize = 32;
 
 /// How a system canonicalises its states for symmetry reduction.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -130,7 +130,7 @@ pub struct SuccessorBuffer {
 impl SuccessorBuffer {
     /// An empty list for states of `words_per_state` words.
     #[must_use]
-    pub const fn new(words_per_state: usize) -> Self {
+    pub(crate) const fn new(words_per_state: usize) -> Self {
         Self {
             words_per_state,
             packed_states: Vec::new(),
@@ -141,12 +141,12 @@ impl SuccessorBuffer {
     }
 
     /// Adds a successor that begins as a copy of `from`. The caller changes it in place.
-    pub fn step(&mut self, action: Action, from: &[u64]) -> &mut [u64] {
+    pub(crate) fn step(&mut self, action: Action, from: &[u64]) -> &mut [u64] {
         self.steps(action, from, 1)
     }
 
     /// Adds a successor and counts it as generated `times` times, once for each way in which the action is enabled.
-    pub fn steps(&mut self, action: Action, from: &[u64], times: u64) -> &mut [u64] {
+    pub(crate) fn steps(&mut self, action: Action, from: &[u64], times: u64) -> &mut [u64] {
         self.generated_count += times;
         self.actions.push(action);
         let start = self.packed_states.len();
@@ -155,7 +155,7 @@ impl SuccessorBuffer {
     }
 
     /// Counts a successor that is not stored because it lies beyond the bounds.
-    pub const fn outside(&mut self) {
+    pub(crate) const fn outside(&mut self) {
         self.generated_count += 1;
         self.out_of_bounds_count += 1;
     }

@@ -6,7 +6,7 @@ use std::collections::{BTreeMap, VecDeque};
 
 /// The number of old versions of the store that can still be read. The oldest of them is the watermark;
 /// earlier ones are dropped.
-pub const VERSIONS_KEPT: u32 = 16;
+pub(crate) const VERSIONS_KEPT: u32 = 16;
 
 /// A map of registers that applies each request at most once.
 ///

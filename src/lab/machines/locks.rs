@@ -90,7 +90,7 @@ impl Locks {
     /// Enables deliberate bugs. With `careless`, any client can release a lock. With `same_token`, a holder that
     /// acquires its lock again gets the same token.
     #[must_use]
-    pub const fn with_flaws(mut self, careless: bool, same_token: bool) -> Self {
+    pub(crate) const fn with_flaws(mut self, careless: bool, same_token: bool) -> Self {
         (self.anyone_can_release, self.reuses_token) = (careless, same_token);
         self
     }
@@ -194,12 +194,12 @@ impl Locks {
 
     /// Returns the latest leader timestamp applied from the replicated log, in ms. Leases expire by this clock.
     #[must_use]
-    pub const fn clock_ms(&self) -> u32 {
+    pub(crate) const fn clock_ms(&self) -> u32 {
         self.clock_ms
     }
 
     /// All locks that were ever requested.
-    pub fn locks(&self) -> impl Iterator<Item = (Key, Lock)> + '_ {
+    pub(crate) fn locks(&self) -> impl Iterator<Item = (Key, Lock)> + '_ {
         self.locks.iter().map(|(key, lock)| (*key, *lock))
     }
 
@@ -211,18 +211,18 @@ impl Locks {
 
     /// Whether the lock has a holder whose lease has not expired as of the latest timestamp in the log.
     #[must_use]
-    pub const fn is_held(&self, lock: &Lock) -> bool {
+    pub(crate) const fn is_held(&self, lock: &Lock) -> bool {
         lock.holder.is_some() && self.clock_ms < lock.until_ms
     }
 
     /// Marks a request as applied without executing it, so that a retry has no effect.
-    pub fn mark_applied(&mut self, request: RequestId) {
+    pub(crate) fn mark_applied(&mut self, request: RequestId) {
         self.applied_requests.insert(request);
     }
 
     /// The requests that were applied.
     #[must_use]
-    pub fn sessions(&self) -> &Sessions {
+    pub(crate) fn sessions(&self) -> &Sessions {
         &self.applied_requests
     }
 }

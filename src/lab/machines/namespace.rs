@@ -159,7 +159,7 @@ impl Namespace {
 
     /// Executes a read, or returns `None` if `op` is not a read.
     #[must_use]
-    pub fn read(&self, op: Op) -> Option<Outcome> {
+    pub(crate) fn read(&self, op: Op) -> Option<Outcome> {
         if let Op::Tree(TreeOp::List(path)) = op { Some(self.list(path)) } else { None }
     }
 
@@ -176,13 +176,13 @@ impl Namespace {
     }
 
     /// Marks a request as applied without executing it, so that a retry has no effect.
-    pub fn mark_applied(&mut self, request: RequestId) {
+    pub(crate) fn mark_applied(&mut self, request: RequestId) {
         self.applied_requests.insert(request);
     }
 
     /// The requests that were applied.
     #[must_use]
-    pub fn sessions(&self) -> &Sessions {
+    pub(crate) fn sessions(&self) -> &Sessions {
         &self.applied_requests
     }
 }

@@ -255,7 +255,7 @@ impl Shard {
 
     /// Executes a read, or returns `None` if `op` is not a read.
     #[must_use]
-    pub fn read(&self, op: Op) -> Option<Outcome> {
+    pub(crate) fn read(&self, op: Op) -> Option<Outcome> {
         if let Op::Read { key } = op { Some(Outcome::Value(self.get(key))) } else { None }
     }
 
@@ -295,12 +295,12 @@ impl Shard {
 
     /// The requests that were applied.
     #[must_use]
-    pub fn sessions(&self) -> &Sessions {
+    pub(crate) fn sessions(&self) -> &Sessions {
         &self.applied_requests
     }
 
     /// Marks a request as applied without executing it, so that a retry has no effect.
-    pub fn mark_applied(&mut self, request: RequestId) {
+    pub(crate) fn mark_applied(&mut self, request: RequestId) {
         self.applied_requests.insert(request);
     }
 

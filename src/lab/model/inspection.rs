@@ -147,7 +147,7 @@ pub struct Lease {
 impl Lease {
     /// Whether the lease is still valid when the node's clock shows `now`.
     #[must_use]
-    pub fn lasts(&self, now: LocalTime) -> bool {
+    pub(crate) fn lasts(&self, now: LocalTime) -> bool {
         !self.over && now < self.until
     }
 }

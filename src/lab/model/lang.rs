@@ -230,7 +230,7 @@ const NAME_SEPARATOR: &[u8; 3] = b" = ";
 /// # Panics
 /// Panics at compile time if the file has no line for `name`. The panic message is the name.
 #[must_use]
-pub const fn translated(lines: &[&'static str], name: &str) -> &'static str {
+const fn translated(lines: &[&'static str], name: &str) -> &'static str {
     let mut index = 0;
     while index < lines.len() {
         if line_has_name(lines[index].as_bytes(), name.as_bytes()) {

@@ -98,7 +98,8 @@ pub use spec::{
 pub use time::{LocalTime, Span, SpanRange, Time};
 pub use topology::{DEFAULT_PRIORITY, Latency, Site, Topology, TopologySupport};
 pub use transaction::{StoredRegister, Transaction, TransactionStage};
-pub use tree::{DEPTH_MAX, FILE_NAME_COUNT, Path, TreeOp};
+pub use tree::{Path, TreeOp};
+pub(crate) use tree::{DEPTH_MAX, FILE_NAME_COUNT};
 pub use version_vector::{CausalContext, Version, VersionVector};
 pub use violation::{PropertySpec, Violation, Witness};
 pub use weight::Weight;

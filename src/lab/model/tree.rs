@@ -18,9 +18,9 @@ use std::fmt;
 pub struct Path(pub u16);
 
 /// The largest number of names in a path.
-pub const DEPTH_MAX: u32 = 4;
+pub(crate) const DEPTH_MAX: u32 = 4;
 /// The number of distinct file or directory names.
-pub const FILE_NAME_COUNT: u8 = 15;
+pub(crate) const FILE_NAME_COUNT: u8 = 15;
 
 impl Path {
     /// The root.
@@ -68,7 +68,7 @@ impl Path {
     /// The new path when the directory `from`, which is this path or contains it, moves to `to`; `None` if it
     /// would be too deep.
     #[must_use]
-    pub const fn moved(self, from: Self, to: Self) -> Option<Self> {
+    pub(crate) const fn moved(self, from: Self, to: Self) -> Option<Self> {
         let (above, below) = (to.depth(), self.depth() - from.depth());
         if above + below > DEPTH_MAX {
             return None;
@@ -79,7 +79,7 @@ impl Path {
 
     /// Whether the bits form a valid path, with no empty component in the middle.
     #[must_use]
-    pub const fn is_whole(self) -> bool {
+    pub(crate) const fn is_whole(self) -> bool {
         let (mut rest, mut whole) = (self.0, true);
         while rest != 0 {
             whole = whole && rest & 0xf != 0;

@@ -80,7 +80,7 @@ pub(super) struct BddTable {
 impl BddTable {
     /// Creates a BDD table whose levels are the nodes in `variable_order`, followed by all others. Operations fail
     /// after `lookups_max` lookups.
-    pub fn new(nodes: usize, mut variable_order: Vec<NodeId>, lookups_max: u64) -> Self {
+    pub(crate) fn new(nodes: usize, mut variable_order: Vec<NodeId>, lookups_max: u64) -> Self {
         variable_order
             .extend(NodeId::all(nodes).filter(|node| !variable_order.contains(node)).collect::<Vec<_>>());
         // The two terminals are placeholders that never branch.
@@ -97,7 +97,7 @@ impl BddTable {
     }
 
     /// Returns the number of vertex and operation cache lookups so far, which measures the work done.
-    pub fn lookup_count(&self) -> u64 {
+    pub(crate) fn lookup_count(&self) -> u64 {
         self.lookup_count
     }
 
@@ -205,12 +205,12 @@ impl BddTable {
     }
 
     /// Returns the rule whose quorums satisfy both rules.
-    pub fn conjunction(&mut self, one: BddId, other: BddId) -> Result<BddId, QuorumAnalysisError> {
+    pub(crate) fn conjunction(&mut self, one: BddId, other: BddId) -> Result<BddId, QuorumAnalysisError> {
         self.if_then_else(one, other, BDD_FALSE)
     }
 
     /// Builds the BDD of a quorum expression.
-    pub fn build_from_expr(&mut self, rule: &Expr) -> Result<BddId, QuorumAnalysisError> {
+    pub(crate) fn build_from_expr(&mut self, rule: &Expr) -> Result<BddId, QuorumAnalysisError> {
         let (least, of) = match rule {
             Expr::Node(node) => {
                 let place = self.variable_order.iter().position(|own| own == node).unwrap_or_default();
@@ -232,7 +232,7 @@ impl BddTable {
     }
 
     /// Builds the BDD of a weighted vote. `weights` is indexed by node, and `threshold` must be at least 1.
-    pub fn build_from_weights(
+    pub(crate) fn build_from_weights(
         &mut self,
         weights: &[u8],
         threshold: u32,
@@ -275,7 +275,7 @@ impl BddTable {
     }
 
     /// Returns the rule that remains if all of `nodes` are absent.
-    pub fn exclude_nodes(&mut self, root: BddId, nodes: NodeSet) -> Result<BddId, QuorumAnalysisError> {
+    pub(crate) fn exclude_nodes(&mut self, root: BddId, nodes: NodeSet) -> Result<BddId, QuorumAnalysisError> {
         let places =
             (0..self.variable_order.len()).filter(|place| nodes.contains(self.variable_order[*place]));
         places
@@ -285,7 +285,7 @@ impl BddTable {
     }
 
     /// The rule for sets that remain quorums when any one of their nodes fails.
-    pub fn tolerate_one_failure(&mut self, root: BddId) -> Result<BddId, QuorumAnalysisError> {
+    pub(crate) fn tolerate_one_failure(&mut self, root: BddId) -> Result<BddId, QuorumAnalysisError> {
         if root <= BDD_TRUE {
             return Ok(root);
         }
@@ -300,7 +300,7 @@ impl BddTable {
     }
 
     /// Whether a rule stays the same when the two nodes are exchanged.
-    pub fn are_interchangeable(
+    pub(crate) fn are_interchangeable(
         &mut self,
         root: BddId,
         one: NodeId,
@@ -329,7 +329,7 @@ impl BddTable {
     }
 
     /// The minimal quorums of a rule, as a family of sets.
-    pub fn minimal_quorums(&mut self, root: BddId) -> Result<BddId, QuorumAnalysisError> {
+    pub(crate) fn minimal_quorums(&mut self, root: BddId) -> Result<BddId, QuorumAnalysisError> {
         if root <= BDD_TRUE {
             return Ok(root);
         }
@@ -366,7 +366,7 @@ impl BddTable {
 
     /// Finds a pair of disjoint quorums, one from each rule. The first is as small as possible, with ties broken by
     /// lowest node IDs. The second is chosen in the same way among the quorums that are disjoint from the first.
-    pub fn find_disjoint_quorums(
+    pub(crate) fn find_disjoint_quorums(
         &mut self,
         one: BddId,
         other: BddId,
@@ -380,7 +380,7 @@ impl BddTable {
     }
 
     /// Copies one rule or family of sets out of the table.
-    pub fn extract_bdd(&self, root: BddId) -> Bdd {
+    pub(crate) fn extract_bdd(&self, root: BddId) -> Bdd {
         let mut seen = vec![false; root as usize + 1];
         seen[root as usize] = true;
         let mut vertices = Vec::new();
@@ -445,12 +445,12 @@ impl Bdd {
     }
 
     /// The rule without any quorum.
-    pub fn without_quorums(cluster_size: usize) -> Self {
+    pub(crate) fn without_quorums(cluster_size: usize) -> Self {
         Self { cluster_size, root: BDD_FALSE as usize, decisions: Vec::new() }
     }
 
     /// Returns up to `limit` of the quorums with the fewest nodes.
-    pub fn smallest_quorums(&self, limit: usize) -> Vec<NodeSet> {
+    pub(crate) fn smallest_quorums(&self, limit: usize) -> Vec<NodeSet> {
         let fewest =
             self.fold_vertices([None, Some(0u32)], |_, without, with| min_quorum_size(*without, *with));
         let mut found = Vec::new();
@@ -473,12 +473,12 @@ impl Bdd {
     }
 
     /// Returns the number of non-terminal vertices in the BDD.
-    pub fn decision_count(&self) -> usize {
+    pub(crate) fn decision_count(&self) -> usize {
         self.decisions.len()
     }
 
     /// Whether the rule has no quorum.
-    pub fn has_no_quorum(&self) -> bool {
+    pub(crate) fn has_no_quorum(&self) -> bool {
         self.root == BDD_FALSE as usize
     }
 
@@ -492,12 +492,12 @@ impl Bdd {
     }
 
     /// The probability that the live nodes are a quorum, if each node is up with probability `up`.
-    pub fn availability(&self, up: f64) -> f64 {
+    pub(crate) fn availability(&self, up: f64) -> f64 {
         self.fold_to_root([0.0, 1.0], |_, without, with| (1.0 - up) * without + up * with)
     }
 
     /// Returns how many arbitrary node failures always leave a quorum, or `None` if there is no quorum.
-    pub fn resilience(&self) -> Option<u32> {
+    pub(crate) fn resilience(&self) -> Option<u32> {
         let enough_to_stop = self.fold_to_root([0, u32::MAX], |_, without: &u32, with| {
             with.min(&without.saturating_add(1)).to_owned()
         });
@@ -505,7 +505,7 @@ impl Bdd {
     }
 
     /// Whether the set is a quorum.
-    pub fn is_quorum(&self, set: NodeSet) -> bool {
+    pub(crate) fn is_quorum(&self, set: NodeSet) -> bool {
         let mut at = self.root;
         while let Some(decision) = at.checked_sub(2).map(|place| &self.decisions[place]) {
             at = if set.contains(decision.node) { decision.if_present } else { decision.if_absent };
@@ -514,7 +514,7 @@ impl Bdd {
     }
 
     /// For each size from 0 on, the number of quorums of that size.
-    pub fn quorum_counts_by_size(&self) -> Vec<u128> {
+    pub(crate) fn quorum_counts_by_size(&self) -> Vec<u128> {
         let place = |at: usize| {
             at.checked_sub(2).map_or(self.cluster_size, |decision| self.decisions[decision].level)
         };
@@ -537,7 +537,7 @@ impl Bdd {
     }
 
     /// For each node, the number of sets of other nodes that are a quorum only together with it.
-    pub fn banzhaf_swings(&self) -> Vec<u128> {
+    pub(crate) fn banzhaf_swings(&self) -> Vec<u128> {
         // Each count is of sets of all nodes, and is halved for each node that is fixed.
         let everything = 1u128 << self.cluster_size;
         let quorums = self.fold_vertices([0, everything], |_, without, with| (without + with) / 2);
@@ -558,7 +558,7 @@ impl Bdd {
     }
 
     /// Returns the lowest total price of any quorum, and that quorum. `price` is indexed by node.
-    pub fn cheapest_quorum(&self, price: &[f64]) -> Option<(f64, NodeSet)> {
+    pub(crate) fn cheapest_quorum(&self, price: &[f64]) -> Option<(f64, NodeSet)> {
         let costs = self.fold_vertices([f64::INFINITY, 0.0], |decision, without, with| {
             f64::min(*without, with + price[decision.node.index()])
         });
@@ -575,7 +575,7 @@ impl Bdd {
     }
 
     /// The number of sets in a family, and their smallest and largest size.
-    pub fn count_and_size_range(&self) -> MinimalQuorumStats {
+    pub(crate) fn count_and_size_range(&self) -> MinimalQuorumStats {
         let terminals = [0, 1].map(|count| MinimalQuorumStats { count, size_min: 0, size_max: 0 });
         self.fold_to_root(terminals, |_, without, with| {
             let with = MinimalQuorumStats {
@@ -596,7 +596,7 @@ impl Bdd {
     }
 
     /// All sets of a family, in no particular order.
-    pub fn enumerate_sets(&self) -> Vec<NodeSet> {
+    pub(crate) fn enumerate_sets(&self) -> Vec<NodeSet> {
         let mut found = Vec::new();
         let mut open = vec![(self.root, NodeSet::EMPTY)];
         while let Some((at, set)) = open.pop() {

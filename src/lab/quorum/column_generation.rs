@@ -96,7 +96,7 @@ impl ColumnGeneration<'_> {
 
     /// Finds the optimal strategy, or returns `None` if no strategy satisfies the limits. The search starts from
     /// the `known` quorums and appends those that it generates.
-    pub fn optimize(
+    pub(crate) fn optimize(
         &self,
         objective: Measure,
         limits: &[(Measure, f64)],
@@ -284,7 +284,7 @@ impl ColumnGeneration<'_> {
     }
 
     /// Returns the optimal load as an exact fraction, assuming that every node has capacity 1.
-    pub fn exact_load_fraction(&self, found: &OptimalSolution) -> Option<(u64, u64)> {
+    pub(crate) fn exact_load_fraction(&self, found: &OptimalSolution) -> Option<(u64, u64)> {
         // The solver's rounding error depends on the system, so try several tolerances. Any result is verified exactly.
         [1e-6, 1e-8, 1e-10].into_iter().find_map(|slack| self.prove_load_fraction(found, slack))
     }
@@ -333,7 +333,7 @@ impl ColumnGeneration<'_> {
     }
 
     /// Expands a solution into the concrete quorums of one phase, each with its fraction of the requests.
-    pub fn quorum_distribution(&self, phase: Phase, found: &OptimalSolution) -> Vec<(NodeSet, f64)> {
+    pub(crate) fn quorum_distribution(&self, phase: Phase, found: &OptimalSolution) -> Vec<(NodeSet, f64)> {
         let candidates = found.quorum_probabilities.iter().filter(|(candidate, _)| candidate.phase == phase);
         let mut turns: Vec<(NodeSet, f64)> = candidates
             .flat_map(|(candidate, share)| self.expand_symmetric_quorums(candidate.quorum, *share))
@@ -416,10 +416,8 @@ impl DualSolution {
         candidate: &CandidateQuorum,
     ) -> Result<Self, QuorumAnalysisError> {
         let constraint = self.variables.cost_constraint(search, candidate);
-        Ok(Self {
-            solution: require_solution(self.solution.add_constraint(constraint, ComparisonOp::Le, 0.0))?,
-            ..self
-        })
+        let outcome = self.solution.add_constraint(constraint, ComparisonOp::Le, 0.0);
+        Ok(Self { solution: require_solution(outcome.map(|(outcome, _)| outcome))?, ..self })
     }
 }
 

@@ -11,13 +11,13 @@ const DIGIT_BASE: u64 = 10u64.pow(18);
 pub(super) struct BigCount(Vec<u64>);
 
 impl BigCount {
-    pub fn one() -> Self {
+    pub(crate) fn one() -> Self {
         Self(vec![1])
     }
 
     /// Returns `self - smaller`, which must not be negative. Rounding happens after the subtraction, to avoid
     /// cancellation errors.
-    pub fn difference_as_f64(&self, smaller: &Self) -> f64 {
+    pub(crate) fn difference_as_f64(&self, smaller: &Self) -> f64 {
         let (mut difference, mut unit, mut borrow) = (0.0, 1.0, 0);
         for (place, digit) in self.0.iter().enumerate() {
             let taken = smaller.digit(place) + borrow;
@@ -29,7 +29,7 @@ impl BigCount {
     }
 
     /// Converts to a JSON number, or to a string of digits if the value is 2⁶⁴ or more.
-    pub fn to_json(&self) -> Value {
+    pub(crate) fn to_json(&self) -> Value {
         let mut digits = self.0.iter().rev();
         let first = digits.next().unwrap_or(&0).to_string();
         let text = digits.fold(first, |text, digit| text + &format!("{digit:018}"));

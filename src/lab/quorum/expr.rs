@@ -5,7 +5,7 @@ use crate::model::{Expr, NODES_MAX, NodeId};
 use std::fmt;
 
 /// The longest text of a quorum system, in characters.
-pub const EXPR_CHARS_MAX: usize = 20_000;
+const EXPR_CHARS_MAX: usize = 20_000;
 
 const NESTING_DEPTH_MAX: usize = 100;
 

@@ -52,7 +52,7 @@ impl ReadWriteQuorumAnalysis {
     ///
     /// Analyses the read and write quorums of `rule`. Fails if the rule uses quorum expressions whose decision
     /// diagrams become too large.
-    pub fn from_rule(rule: &Rule) -> Result<Self, QuorumAnalysisError> {
+    pub(crate) fn from_rule(rule: &Rule) -> Result<Self, QuorumAnalysisError> {
         if rule.phase_exprs().is_empty() { Ok(Self::from_weights(rule)) } else { Self::from_bdds(rule) }
     }
 

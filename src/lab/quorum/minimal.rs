@@ -6,7 +6,7 @@ use std::cmp::Reverse;
 
 /// The largest number of quorums that [`minimal_quorums`] lists. Clusters of up to 15 nodes have at most
 /// 6,435 minimal ones (Sperner: C(15, 7)), so theirs are always listed.
-pub const MINIMAL_LISTED_MAX: usize = 50_000;
+pub(crate) const MINIMAL_LISTED_MAX: usize = 50_000;
 
 /// The number of minimal quorums in a phase, and their sizes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -93,9 +93,8 @@ pub use bdd::QuorumAnalysisError;
 pub use byzantine_bounds::{HaltAndForkSets, fork_sides, halt_and_fork_sets};
 pub use expr_analysis::{answerable, register_expr_analysis, rules};
 pub use intersection::{IntersectionCheck, check_intersection, find_disjoint_quorums};
-pub use minimal::{
-    MINIMAL_LISTED_MAX, MinimalQuorumStats, minimal_profile, minimal_quorums, smallest_quorums,
-};
+pub use minimal::{MinimalQuorumStats, minimal_profile, minimal_quorums, smallest_quorums};
+pub(crate) use minimal::MINIMAL_LISTED_MAX;
 pub use power::{power, swings};
 pub use ring::{PreferenceList, Ring};
 pub use stake::Stake;
@@ -105,6 +104,7 @@ pub use strategy::{Strategy, StrategyOptimizer};
 pub use strategy_request::{Measure, NodeCost, StrategyRequest};
 pub use survive::{QuorumCrashTolerance, crash_tolerance_by_weight, survival};
 pub use tally::{Tally, VoteResult};
-pub use verdict::{PhaseAnalysis, PhasePairOverlap, QuorumAnalysis, SMALLEST_SHOWN_MAX, verdict};
+pub use verdict::{PhaseAnalysis, PhasePairOverlap, QuorumAnalysis, verdict};
+pub(crate) use verdict::SMALLEST_SHOWN_MAX;
 pub use weight_reduction::small_weights;
 pub use well_known::{SystemParameter, WellKnownSystem};

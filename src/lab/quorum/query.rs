@@ -7,7 +7,7 @@ use serde_json::{Map, Value};
 
 /// The maximum number of nodes in a `threshold`, `weighted` or `majority` system of a [`QuorumQuery`].
 // Counts of sets can reach 2ⁿ, and must stay within the range of an `f64`.
-pub const VOTERS_MAX: usize = 1_000;
+pub(crate) const VOTERS_MAX: usize = 1_000;
 
 /// The largest threshold: the stake of the largest cluster.
 const THRESHOLD_MAX: u128 = VOTERS_MAX as u128 * Stake::MAX.get();
@@ -97,7 +97,7 @@ impl QuorumQuery {
 impl StakeQuery {
     /// Parses a query from its JSON fields. `value` is its quorum system, which is of the given `kind` and located
     /// at `path`.
-    pub fn parse(
+    pub(crate) fn parse(
         fields: &Map<String, Value>,
         kind: &str,
         value: &Value,
@@ -119,7 +119,7 @@ impl StakeQuery {
     }
 
     /// Converts this query to one about `rule`, which must have the same quorums.
-    pub fn to_rule_query(&self, rule: Rule) -> RuleQuery {
+    pub(crate) fn to_rule_query(&self, rule: Rule) -> RuleQuery {
         let Self { echoed_fields: asked, node_names: nodes, costs, strategy_request: wish, .. } =
             self.clone();
         RuleQuery { asked, rule, nodes, costs, wish }

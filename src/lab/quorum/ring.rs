@@ -19,7 +19,7 @@ pub struct PreferenceList {
 impl PreferenceList {
     /// Returns the quorum rule for the same replicas after the cluster's weights or thresholds have changed.
     #[must_use]
-    pub fn under(&self, rule: &Rule) -> Rule {
+    pub(crate) fn under(&self, rule: &Rule) -> Rule {
         restrict_rule_to_replicas(&self.keepers, rule)
     }
 }

@@ -49,13 +49,14 @@ use crate::model::NODES_MAX;
 use serde_json::{Map, Value};
 use std::fmt;
 
-pub use super::query::{QuorumQuery, VOTERS_MAX};
+pub use super::query::QuorumQuery;
+pub(crate) use super::query::VOTERS_MAX;
 
 /// The phase for reads.
-pub const READ: Phase = 0;
+pub(crate) const READ: Phase = 0;
 
 /// The phase for writes.
-pub const WRITE: Phase = 1;
+pub(crate) const WRITE: Phase = 1;
 
 /// The largest threshold: the votes of the largest cluster.
 pub const THRESHOLD_MAX: u32 = NODES_MAX as u32 * WEIGHT_MAX as u32;

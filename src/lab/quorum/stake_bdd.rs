@@ -81,7 +81,7 @@ impl StakeBddBuilder {
 
 impl StakeBdd {
     /// Builds the diagram for a threshold of at least 1, or returns `None` if it is too large.
-    pub fn new(stakes: &[u128], threshold: u128) -> Option<Self> {
+    pub(crate) fn new(stakes: &[u128], threshold: u128) -> Option<Self> {
         let mut node_order: Vec<usize> = (0..stakes.len()).collect();
         node_order.compact_sort_by_key(|node| Reverse(stakes[*node]));
         let mut builder = StakeBddBuilder {
@@ -95,7 +95,7 @@ impl StakeBdd {
     }
 
     /// The probability that a quorum is up, if each node is up with this probability.
-    pub fn availability(&self, up: f64) -> f64 {
+    pub(crate) fn availability(&self, up: f64) -> f64 {
         let chances = self.levels.iter().rev().fold(vec![0.0, 1.0], |next, states| {
             states.iter().map(|[without, with]| (1.0 - up) * next[*without] + up * next[*with]).collect()
         });
@@ -103,7 +103,7 @@ impl StakeBdd {
     }
 
     /// Returns each node's Banzhaf power index, as in [`power`](super::power()).
-    pub fn voting_power(&self) -> Vec<f64> {
+    pub(crate) fn voting_power(&self) -> Vec<f64> {
         // reached[level][state]: the number of sets of earlier nodes that lead to the state.
         let mut reached = vec![self.first_level_values(1.0)];
         for (level, states) in self.levels.iter().enumerate() {
@@ -133,7 +133,7 @@ impl StakeBdd {
 
     /// Returns the number of minimal quorums and the size of the largest. A set is minimal if and only if it first
     /// reaches the threshold with its lightest member, which is considered last.
-    pub fn minimal_quorum_stats(&self) -> (BigCount, Option<usize>) {
+    pub(crate) fn minimal_quorum_stats(&self) -> (BigCount, Option<usize>) {
         let mut found = (BigCount::default(), None);
         let mut sets = self.first_level_values((BigCount::one(), Some(0)));
         for (level, states) in self.levels.iter().enumerate() {
@@ -152,7 +152,7 @@ impl StakeBdd {
 
     /// Lists all minimal quorums, sorted by size and then by nodes. The caller must first check that there are not
     /// too many.
-    pub fn minimal_quorums(&self) -> Vec<Vec<usize>> {
+    pub(crate) fn minimal_quorums(&self) -> Vec<Vec<usize>> {
         let mut found = Vec::new();
         self.collect_minimal_quorums(0, self.root, &mut Vec::new(), &mut found);
         found.iter_mut().for_each(|quorum| quorum.compact_sort());
@@ -181,7 +181,7 @@ impl StakeBdd {
     }
 
     /// For each size from 0 on, the number of sets that contain a quorum; `None` if that takes too long.
-    pub fn quorum_counts_by_size(&self) -> Option<Vec<BigCount>> {
+    pub(crate) fn quorum_counts_by_size(&self) -> Option<Vec<BigCount>> {
         let mut sets = self.first_level_values(BTreeMap::from([(0, BigCount::one())]));
         let mut budget = QUORUM_COUNT_ADDITIONS_MAX;
         for (level, states) in self.levels.iter().enumerate() {

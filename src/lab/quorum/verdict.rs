@@ -8,7 +8,7 @@ use crate::model::{NodeId, NodeSet, Weight};
 use serde::Serialize;
 
 /// The largest number of quorums in [`PhaseAnalysis::smallest`].
-pub const SMALLEST_SHOWN_MAX: usize = 20;
+pub(crate) const SMALLEST_SHOWN_MAX: usize = 20;
 
 /// The full analysis of a quorum rule. It omits only [`availability`](super::availability), which depends on the
 /// probability that a node is up.

@@ -141,7 +141,7 @@ impl WellKnownSystem {
 
     /// Returns a rule whose quorums overlap each other, as well as all read and write quorums.
     #[must_use]
-    pub fn coterie(&self) -> Expr {
+    pub(crate) fn coterie(&self) -> Expr {
         match self {
             Self::Grid { rows, columns } => grid_coterie_expr(*rows, *columns),
             Self::Tree { levels } => tree_expr(*levels),

@@ -38,7 +38,7 @@ impl ActiveFaults {
     /// Returns the faults of a run that are active at time `at`.
     #[doc(hidden)]
     #[must_use]
-    pub fn from_plan_at(run: &dyn super::SimulatedRun, at: Time) -> Self {
+    pub(crate) fn from_plan_at(run: &dyn super::SimulatedRun, at: Time) -> Self {
         let mut active = Self::new(run.rule().nodes()).with_diskless_nodes(run.diskless_nodes());
         for (_, which) in run.faults().iter().zip(0..).filter(|(fault, _)| fault.lasts_at(at)) {
             active.set_active(run.faults(), which, true);
@@ -103,7 +103,7 @@ impl ActiveFaults {
 
     /// The additional loss on every link, in parts per million.
     #[must_use]
-    pub const fn loss_ppm(&self) -> u32 {
+    pub(crate) const fn loss_ppm(&self) -> u32 {
         self.loss_ppm
     }
 

@@ -312,7 +312,7 @@ impl Client {
     }
 
     /// Starts a request for `op` at `node`, and tracks the request as outstanding.
-    pub fn start_request(&mut self, op: Op, node: NodeId, now: Time) -> OutstandingRequest {
+    pub(crate) fn start_request(&mut self, op: Op, node: NodeId, now: Time) -> OutstandingRequest {
         self.issued_count += 1;
         if let Some(context) = op.key().and_then(|key| self.contexts_by_key.get(&key)) {
             self.contexts_by_request.insert(self.issued_count, Arc::clone(context));
@@ -342,7 +342,7 @@ impl Client {
 
     /// Returns the random pause between request `seq` and the next one.
     #[must_use]
-    pub fn pause_after_request(&self, seed: u64, seq: u32) -> Span {
+    pub(crate) fn pause_after_request(&self, seed: u64, seq: u32) -> Span {
         let range = match self.plan.pace {
             Pace::Closed { think, .. } => think,
             Pace::Open { every } => every,
@@ -355,7 +355,7 @@ impl Client {
     }
 
     /// Returns the earliest deadline of the outstanding requests.
-    pub fn next_deadline(&mut self) -> Option<Time> {
+    pub(crate) fn next_deadline(&mut self) -> Option<Time> {
         while let Some((deadline, seq)) = self.deadlines.front() {
             if self.pending.get(seq).is_some_and(|pending| pending.deadline == *deadline) {
                 return Some(*deadline);
@@ -366,7 +366,7 @@ impl Client {
     }
 
     /// Handles a request that has timed out, either by retrying at the next node or by giving up.
-    pub fn handle_timeout(&mut self, now: Time) -> Option<ClientTimeoutAction> {
+    pub(crate) fn handle_timeout(&mut self, now: Time) -> Option<ClientTimeoutAction> {
         self.next_deadline().filter(|deadline| *deadline <= now)?;
         let (_, seq) = self.deadlines.pop_front()?;
         let pending = self.pending.get_mut(&seq)?;
@@ -478,14 +478,14 @@ impl Client {
 
     /// Returns the ID of this client's request with sequence number `seq`.
     #[must_use]
-    pub const fn request(&self, seq: u32) -> RequestId {
+    pub(crate) const fn request(&self, seq: u32) -> RequestId {
         RequestId { client: self.id, seq }
     }
 }
 
 /// What a client does when a request times out.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum ClientTimeoutAction {
+pub(crate) enum ClientTimeoutAction {
     /// The client retries at another node.
     Retry(OutstandingRequest),
     /// The client gives up without knowing the outcome.

@@ -131,7 +131,7 @@ impl Delay {
 
     /// Whether the delay is always 0.
     #[must_use]
-    pub fn is_none(&self) -> bool {
+    pub(crate) fn is_none(&self) -> bool {
         matches!(self, Self::Constant(0))
     }
 }

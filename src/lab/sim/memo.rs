@@ -11,7 +11,7 @@ pub struct RunResultCache(RefCell<Vec<Rc<dyn Any>>>);
 impl RunResultCache {
     /// Returns the value of this type, if there is one.
     #[must_use]
-    pub fn get<T: Any>(&self) -> Option<Rc<T>> {
+    pub(crate) fn get<T: Any>(&self) -> Option<Rc<T>> {
         self.0.borrow().iter().find_map(|value| Rc::clone(value).downcast().ok())
     }
 

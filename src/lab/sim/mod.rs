@@ -52,10 +52,10 @@ pub use manual_action::ManualAction;
 pub use memo::RunResultCache;
 pub use message_name::{MessageName, MessageSelector, NTH_MAX};
 pub use message_search::{MessageRecordSearch, MessageRecords};
-pub use network::Envelope;
+pub(crate) use network::Envelope;
 pub use observe::{CompletedQuorum, Nodes, ObservedClientEvent, ObservedStep, Observer};
 pub use plan::{Network, Plan};
-pub use queue::Queue;
+pub(crate) use queue::Queue;
 pub use random::{RandomSource, RandomStream};
 pub use random_faults::random_faults;
 #[doc(hidden)]

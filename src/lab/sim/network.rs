@@ -16,7 +16,7 @@ use std::sync::Arc;
 
 /// The metadata of an in-flight message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Envelope {
+pub(crate) struct Envelope {
     /// The number by which older scenario files refer to the message, counting from 1. It is 0 if there is none.
     pub(super) legacy_number: u32,
     /// The sender.
@@ -50,7 +50,7 @@ pub struct Envelope {
 impl Envelope {
     /// Returns the identifier by which manual actions refer to this message.
     #[must_use]
-    pub const fn name(&self) -> MessageName {
+    pub(crate) const fn name(&self) -> MessageName {
         let Self { from, to, kind, nth, copy, .. } = *self;
         MessageName { from, to, kind, nth, copy }
     }

@@ -91,14 +91,14 @@ impl Network {
 
     /// The shortest and the longest delay that a message between nodes can have.
     #[must_use]
-    pub fn bounds(&self) -> (Span, Span) {
+    pub(crate) fn bounds(&self) -> (Span, Span) {
         let bounds = self.delays().map(Delay::bounds);
         bounds.reduce(|one, other| (one.0.min(other.0), one.1.max(other.1))).unwrap_or_default()
     }
 
     /// Returns a rarely exceeded delay for the slowest kind of message. See [`Delay::seldom_exceeded`].
     #[must_use]
-    pub fn seldom_exceeded(&self, hardly: bool) -> Span {
+    pub(crate) fn seldom_exceeded(&self, hardly: bool) -> Span {
         self.delays().map(|delay| delay.seldom_exceeded(hardly)).max().unwrap_or_default()
     }
 }
@@ -159,7 +159,7 @@ impl Plan {
     /// Returns the time allowed for the chain of messages that answers a request or meets another liveness goal. It
     /// includes all permanent sources of delay, and any backward clock jumps.
     #[must_use]
-    pub fn message_chain_time(&self) -> Span {
+    pub(crate) fn message_chain_time(&self) -> Span {
         let manual_delays = self.manual_actions.iter().map(|action| match action {
             ManualAction::Delay { by, .. } | ManualAction::Duplicate { by, .. } => by.0,
             ManualAction::Drop { .. }
@@ -210,7 +210,7 @@ impl Plan {
     /// client tries the nodes in turn, including those that never recover. `retries` says whether it may retry a
     /// write at another node.
     #[must_use]
-    pub fn client_failover_time(&self, retries: bool) -> Span {
+    pub(crate) fn client_failover_time(&self, retries: bool) -> Span {
         let permanent = self.faults.iter().filter(|fault| fault.until.is_none());
         let gone: NodeSet = permanent.filter_map(|fault| fault.kind.node()).collect();
         let retry =
@@ -257,7 +257,7 @@ impl Plan {
 
     /// Returns the quorum rule at an index, where 0 is the initial rule and the planned changes start at 1.
     #[must_use]
-    pub fn rule_at(&self, place: u8) -> &Rule {
+    pub(crate) fn rule_at(&self, place: u8) -> &Rule {
         let change = usize::from(place).checked_sub(1).and_then(|place| self.changes.get(place));
         change.map_or(&self.rule, |change| &change.rule)
     }

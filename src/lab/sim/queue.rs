@@ -22,7 +22,7 @@ const fn slot_of(key: EventKey) -> u32 {
 
 /// A priority queue ordered by time, then by order of scheduling.
 #[derive(Clone, Debug)]
-pub struct Queue<E> {
+pub(crate) struct Queue<E> {
     heap: BinaryHeap<Reverse<EventKey>>,
     /// The keys of events scheduled with no delay, such as a node's messages to itself. They are already in order,
     /// so they bypass the heap, where each would be sifted all the way up and down.
@@ -45,7 +45,7 @@ const FIRST_ORDINARY_SEQ: u32 = 1 << 30;
 impl<E: Copy> Queue<E> {
     /// An empty queue.
     #[must_use]
-    pub const fn new() -> Self {
+    pub(crate) const fn new() -> Self {
         Self {
             heap: BinaryHeap::new(),
             zero_delay_keys: VecDeque::new(),
@@ -59,7 +59,7 @@ impl<E: Copy> Queue<E> {
 
     /// Schedules an event.
     #[inline]
-    pub fn push(&mut self, at: Time, event: E) {
+    pub(crate) fn push(&mut self, at: Time, event: E) {
         let slot = self.store_in_slab(event);
         self.schedule(at, slot);
     }
@@ -78,7 +78,7 @@ impl<E: Copy> Queue<E> {
     }
 
     /// Schedules an event before all events of the same time that were scheduled with [`Self::push`].
-    pub fn push_ahead(&mut self, at: Time, event: E) {
+    pub(crate) fn push_ahead(&mut self, at: Time, event: E) {
         let key = pack_key(at, self.next_priority_seq, self.store_in_slab(event));
         self.heap.push(Reverse(key));
         self.next_priority_seq += 1;
@@ -113,7 +113,7 @@ impl<E: Copy> Queue<E> {
     }
 
     /// Removes and returns the next event with its time.
-    pub fn pop(&mut self) -> Option<(Time, E)> {
+    fn pop(&mut self) -> Option<(Time, E)> {
         self.pop_until(Time(u64::MAX)).map(|(at, event)| (at, *event))
     }
 
@@ -139,7 +139,7 @@ impl<E: Copy> Queue<E> {
 
     /// The time of the next event.
     #[must_use]
-    pub fn next_at(&self) -> Option<Time> {
+    pub(crate) fn next_at(&self) -> Option<Time> {
         self.peek_key().map(time_of)
     }
 
@@ -153,7 +153,7 @@ impl<E: Copy> Queue<E> {
 
     /// The number of events in the queue.
     #[must_use]
-    pub fn len(&self) -> usize {
+    pub(crate) fn len(&self) -> usize {
         self.heap.len() + self.zero_delay_keys.len()
     }
 
@@ -164,7 +164,7 @@ impl<E: Copy> Queue<E> {
 
     /// Whether the queue is empty.
     #[must_use]
-    pub fn is_empty(&self) -> bool {
+    fn is_empty(&self) -> bool {
         self.heap.is_empty() && self.zero_delay_keys.is_empty()
     }
 }

@@ -35,19 +35,19 @@ impl<'a> Reachability<'a> {
     /// Whether every message between nodes is lost. This is never true for TCP-like links, which retransmit and are
     /// merely slow.
     #[must_use]
-    pub fn loses_all_messages(self) -> bool {
+    pub(crate) fn loses_all_messages(self) -> bool {
         !self.plan.network.fifo && self.loss_ppm() == TOTAL_LOSS_PPM
     }
 
     /// Whether the link from one node to another delivers messages, whether or not these nodes are up.
     #[must_use]
-    pub fn is_link_up(self, from: NodeId, to: NodeId) -> bool {
+    fn is_link_up(self, from: NodeId, to: NodeId) -> bool {
         from == to || !self.loses_all_messages() && !self.faults.cuts(from, to)
     }
 
     /// The nodes that receive a node's messages, itself included; none if it is down or paused.
     #[must_use]
-    pub fn receivers(self, node: NodeId) -> NodeSet {
+    pub(crate) fn receivers(self, node: NodeId) -> NodeSet {
         self.running_nodes
             .iter()
             .filter(|other| self.running_nodes.contains(node) && self.is_link_up(node, *other))

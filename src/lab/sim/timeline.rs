@@ -27,9 +27,9 @@ use std::cell::RefCell;
 use std::sync::Arc;
 
 /// The largest number of checkpoints kept.
-pub const CHECKPOINTS_MAX: usize = 64;
+const CHECKPOINTS_MAX: usize = 64;
 /// The approximate limit of the size of all checkpoints together, in bytes.
-pub const CHECKPOINT_BYTES_MAX: usize = 48 << 20;
+const CHECKPOINT_BYTES_MAX: usize = 48 << 20;
 /// The largest number of events in a run. A longer run stops there with [`Progress::TooLong`].
 pub const EVENTS_MAX: u32 = 1_500_000;
 /// The largest number of records in a run.
@@ -283,7 +283,7 @@ const COPIED_BYTES_PER_EVENT: usize = 4_096;
 impl<P: Protocol> Timeline<P> {
     /// Creates a run that ends at `end`, without simulating it yet.
     #[must_use]
-    pub fn new(
+    fn new(
         plan: Arc<Plan>,
         config: Arc<P::Config>,
         end: Time,

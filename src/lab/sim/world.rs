@@ -166,7 +166,7 @@ impl<P: Protocol> World<P> {
 
     /// Adds the protocol's configuration after each planned change, in the order of the plan.
     #[must_use]
-    pub fn with_changes(mut self, later: Arc<[Arc<P::Config>]>) -> Self {
+    pub(crate) fn with_changes(mut self, later: Arc<[Arc<P::Config>]>) -> Self {
         self.planned_configs = later;
         self
     }
@@ -194,20 +194,20 @@ impl<P: Protocol> World<P> {
 
     /// The earliest time at which the next event can happen.
     #[must_use]
-    pub fn next_at(&self) -> Option<Time> {
+    pub(crate) fn next_at(&self) -> Option<Time> {
         self.core.queue.next_at()
     }
 
     /// The number of scheduled events.
     #[must_use]
-    pub fn scheduled(&self) -> usize {
+    pub(crate) fn scheduled(&self) -> usize {
         self.core.queue.len()
     }
 
     /// Returns the total number of queued events, inputs waiting at paused nodes, effects waiting for disk writes,
     /// and unanswered client requests.
     #[must_use]
-    pub fn pending(&self) -> usize {
+    pub(crate) fn pending(&self) -> usize {
         let effects: usize = self.replicas.iter().map(|replica| replica.pending_writes.waiting()).sum();
         self.core.pending_count() + effects
     }
@@ -225,7 +225,7 @@ impl<P: Protocol> World<P> {
 
     /// Returns the simulator's input for this run.
     #[must_use]
-    pub fn plan(&self) -> &Arc<Plan> {
+    pub(crate) fn plan(&self) -> &Arc<Plan> {
         &self.core.plan
     }
 
@@ -240,13 +240,13 @@ impl<P: Protocol> World<P> {
 
     /// The protocol's configuration.
     #[must_use]
-    pub fn config(&self) -> &P::Config {
+    pub(crate) fn config(&self) -> &P::Config {
         &self.config
     }
 
     /// The state of a node; for a crashed node, its state when it went down.
     #[must_use]
-    pub fn node(&self, node: NodeId) -> &P {
+    pub(crate) fn node(&self, node: NodeId) -> &P {
         &self.replicas[node.index()].state
     }
 
@@ -264,7 +264,7 @@ impl<P: Protocol> World<P> {
 
     /// Whether a node is up, paused or crashed.
     #[must_use]
-    pub fn health(&self, node: NodeId) -> Health {
+    pub(crate) fn health(&self, node: NodeId) -> Health {
         self.core.hosts[node.index()].health
     }
 
@@ -279,13 +279,13 @@ impl<P: Protocol> World<P> {
 
     /// Returns a node's timers, in the order in which the protocol declares them.
     #[must_use]
-    pub fn timers(&self, node: NodeId) -> &[Timer] {
+    pub(crate) fn timers(&self, node: NodeId) -> &[Timer] {
         &self.core.hosts[node.index()].timers
     }
 
     /// The nodes that do not receive this node's messages now because a link is cut.
     #[must_use]
-    pub fn unreachable(&self, node: NodeId) -> NodeSet {
+    pub(crate) fn unreachable(&self, node: NodeId) -> NodeSet {
         self.core.active_faults.unreachable(node)
     }
 
@@ -294,7 +294,7 @@ impl<P: Protocol> World<P> {
     ///
     /// Each reply is tested on a clone of its recipient. If cloning would be too expensive, [`Protocol::awaits`] is
     /// used instead.
-    pub fn in_flight(&self) -> impl Iterator<Item = (&Envelope, bool)> {
+    pub(crate) fn in_flight(&self) -> impl Iterator<Item = (&Envelope, bool)> {
         let gathering = |node| self.node(node).gathering(&self.config);
         let gatherings: Vec<_> = NodeId::all(self.replicas.len()).map(gathering).collect();
         let open = move |envelope: &Envelope| {

@@ -22,7 +22,7 @@ impl<P: Protocol> Default for Writes<P> {
 impl<P: Protocol> Writes<P> {
     /// Returns the number of pending effects.
     #[must_use]
-    pub fn waiting(&self) -> usize {
+    pub(crate) fn waiting(&self) -> usize {
         self.pending_effects.len()
     }
 

@@ -81,7 +81,8 @@ mod tests;
 mod why;
 
 pub use messages::{Answer, Message, Query, Store, Stored, Tagged};
-pub use spec::{Flaws, READ, Role, SPEC, Set, Timer, WRITE};
+pub use spec::{Flaws, READ, Role, Set, Timer, WRITE};
+pub(crate) use spec::SPEC;
 pub use why::Why;
 
 use crate::model::declare::fields;
@@ -129,7 +130,7 @@ pub struct Config {
 
 /// A node: a replica, and a coordinator of its clients' operations.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Abd {
+pub(crate) struct Abd {
     disk: Durable,
     operations: PendingOperations,
 }

@@ -5,7 +5,7 @@ use crate::model::declare::{flaws, phases, range, roles, settings, switch, timer
 use crate::model::{ArgKind, Citation, EpochSpec, OverlapRequirement, SpanRange, Spec};
 
 /// The static description of the ABD register.
-pub const SPEC: Spec = Spec {
+pub(crate) const SPEC: Spec = Spec {
     id: "abd",
     name: text!("name", "ABD register"),
     summary: text!(

@@ -25,7 +25,7 @@ pub enum Shape {
 
 /// The weight of a link, as a fraction.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Share {
+pub(crate) struct Share {
     /// The numerator.
     pub over: i64,
     /// The denominator.
@@ -36,7 +36,7 @@ impl Share {
     /// Multiplies `number` by this fraction, rounding towards zero. The rounding is symmetric, so one end of a link
     /// gains exactly what the other loses.
     #[must_use]
-    pub fn of(self, number: i64) -> i64 {
+    pub(crate) fn of(self, number: i64) -> i64 {
         (i128::from(number) * i128::from(self.over) / i128::from(self.under.max(1))) as i64
     }
 
@@ -108,25 +108,25 @@ impl Graph {
 
     /// The number of nodes.
     #[must_use]
-    pub fn nodes(&self) -> usize {
+    fn nodes(&self) -> usize {
         self.neighbours.len()
     }
 
     /// The neighbours of a node.
     #[must_use]
-    pub fn neighbours(&self, node: usize) -> NodeSet {
+    pub(crate) fn neighbours(&self, node: usize) -> NodeSet {
         self.neighbours.get(node).copied().unwrap_or_default()
     }
 
     /// The number of neighbours of a node.
     #[must_use]
-    pub fn degree(&self, node: usize) -> i64 {
+    pub(crate) fn degree(&self, node: usize) -> i64 {
         self.neighbours(node).len() as i64
     }
 
     /// Returns a function that maps two neighbours to the weight of their link. With push-sum, this is the fraction
     /// that the second node sends to the first.
-    pub fn shares(&self, scheme: Scheme) -> impl Fn(usize, usize) -> Share + '_ {
+    pub(crate) fn shares(&self, scheme: Scheme) -> impl Fn(usize, usize) -> Share + '_ {
         let greatest = (0..self.nodes()).map(|node| self.degree(node)).max().unwrap_or(0);
         let best = match scheme {
             Scheme::BestConstant => self.best_constant(),
@@ -153,7 +153,7 @@ impl Graph {
 
     /// Returns the uniform link weight that converges fastest ([`Scheme::BestConstant`]), in billionths.
     #[must_use]
-    pub fn best_constant(&self) -> i64 {
+    pub(crate) fn best_constant(&self) -> i64 {
         let (slow, fast) = second_and_largest_eigenvalues(&self.laplacian());
         let best = if slow + fast > 0.0 { 2.0 / (slow + fast) } else { 0.0 };
         (best * Mass::UNIT as f64 + 0.5) as i64

@@ -78,8 +78,10 @@ mod why;
 #[cfg(test)]
 mod tests;
 
-pub use graph::{Graph, Shape, Share};
-pub use spec::{Flaws, Links, Role, SPEC, Scheme, Set, Start, Timer};
+pub use graph::{Graph, Shape};
+pub(crate) use graph::Share;
+pub use spec::{Flaws, Links, Role, Scheme, Set, Start, Timer};
+pub(crate) use spec::SPEC;
 pub use why::Why;
 
 use crate::model::declare::{fields, messages, variants};
@@ -182,7 +184,7 @@ pub struct Config {
 
 /// A node that runs average consensus.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Average {
+pub(crate) struct Average {
     me: NodeId,
     disk: Durable,
     /// The value (or sum) and weight received from each neighbour in this round.
@@ -194,14 +196,14 @@ pub struct Average {
 impl Config {
     /// Returns the initial value of each node, in billionths.
     #[must_use]
-    pub fn initial_values(&self) -> &[i64] {
+    fn initial_values(&self) -> &[i64] {
         &self.initial_values
     }
 }
 
 /// Returns the graph shape and link weight scheme selected by the settings.
 #[must_use]
-pub fn shape_and_scheme(setup: &Setup<'_>) -> (Shape, Scheme) {
+fn shape_and_scheme(setup: &Setup<'_>) -> (Shape, Scheme) {
     let set = Set::of(setup.settings);
     let shape = match set.graph {
         Links::Ring => Shape::Ring,

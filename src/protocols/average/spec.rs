@@ -5,7 +5,7 @@ use crate::model::declare::{choices, flaws, number, roles, settings, span, timer
 use crate::model::{ArgKind, Citation, EpochSpec, SettingKind, Span, Spec};
 
 /// The static description of average consensus.
-pub const SPEC: Spec = Spec {
+pub(crate) const SPEC: Spec = Spec {
     id: "average",
     name: text!("name", "Average consensus"),
     summary: text!(

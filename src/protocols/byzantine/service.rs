@@ -9,7 +9,7 @@ const PENDING_REQUESTS_MAX: usize = 4_096;
 
 /// Queues and executes client requests. Every node replies to every request that it executes.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub struct ClientService {
+pub(crate) struct ClientService {
     /// The requests that are not executed yet, in the order of their arrival.
     pub pending_requests: VecDeque<Command>,
     pub kv: Kv,
@@ -17,7 +17,7 @@ pub struct ClientService {
 
 /// Whether a node has seen an incoming request before.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum RequestAdmission {
+pub(crate) enum RequestAdmission {
     /// The request is new and has been queued.
     New,
     /// The request was already queued.
@@ -28,7 +28,7 @@ pub enum RequestAdmission {
 
 impl ClientService {
     /// Rebuilds the state at start-up by reapplying the log, without replying to clients.
-    pub fn replay<P: Protocol>(log: &Log, ctx: &mut StepContext<'_, P>) -> Self {
+    pub(crate) fn replay<P: Protocol>(log: &Log, ctx: &mut StepContext<'_, P>) -> Self {
         let mut service = Self::default();
         for (slot, entry) in Index(1).onward().zip(log.iter_from(Index(1))) {
             ctx.decide(slot, *entry);
@@ -38,7 +38,7 @@ impl ClientService {
     }
 
     /// Handles a request from a client or forwarded by another node.
-    pub fn receive_request<P: Protocol>(
+    pub(crate) fn receive_request<P: Protocol>(
         &mut self,
         command: Command,
         ctx: &mut StepContext<'_, P>,
@@ -57,7 +57,7 @@ impl ClientService {
 
     /// Executes an entry that was just written to the log and replies to its client. Returns whether the entry has
     /// a client.
-    pub fn execute<P: Protocol>(&mut self, slot: Index, entry: Entry, ctx: &mut StepContext<'_, P>) -> bool {
+    pub(crate) fn execute<P: Protocol>(&mut self, slot: Index, entry: Entry, ctx: &mut StepContext<'_, P>) -> bool {
         ctx.decide(slot, entry);
         let Some(outcome) = self.apply(&entry.command) else { return false };
         self.pending_requests.retain(|waiting| *waiting != entry.command);
@@ -74,7 +74,7 @@ impl ClientService {
     }
 
     /// Returns whether the number of pending requests exceeds the limit at which the run is stopped.
-    pub fn exceeds_size_limit(&self) -> bool {
+    pub(crate) fn exceeds_size_limit(&self) -> bool {
         self.pending_requests.len() > PENDING_REQUESTS_MAX
     }
 }

@@ -93,7 +93,8 @@ mod tests;
 mod why;
 
 pub use messages::{Accept, Accepted, Message, Nack, Prepare, Promise, State};
-pub use spec::{ACCEPT, Flaws, PREPARE, Role, SPEC, Set, Timer};
+pub use spec::{ACCEPT, Flaws, PREPARE, Role, Set, Timer};
+pub(crate) use spec::SPEC;
 pub use why::Why;
 
 use crate::model::declare::fields;
@@ -150,7 +151,7 @@ pub struct Config {
 
 /// A node: a proposer and an acceptor.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct CasPaxos {
+pub(crate) struct CasPaxos {
     /// The acceptor's state and the proposer's last round.
     disk: Durable,
     proposer: Proposer,

@@ -13,7 +13,7 @@ use std::collections::BTreeMap;
 /// higher ballot is then derived from it or from a later one ("there exists a chain of changes linking them
 /// together", CASPaxos §2.2), and each state is the result of applying a client's change to the one before.
 #[derive(Clone, Debug, Hash)]
-pub struct ChangeChain {
+pub(crate) struct ChangeChain {
     prepare_phase: Phase,
     accept_phase: Phase,
     write_tracker: RegisterWriteTracker,
@@ -45,7 +45,7 @@ impl ChangeChain {
     /// Creates the check. `prepare_phase` and `accept_phase` are the indices of the two Paxos phases in the
     /// protocol's list of quorum phases.
     #[must_use]
-    pub fn new(prepare_phase: Phase, accept_phase: Phase) -> Self {
+    pub(crate) fn new(prepare_phase: Phase, accept_phase: Phase) -> Self {
         Self {
             prepare_phase,
             accept_phase,

@@ -6,7 +6,7 @@ use crate::model::{ArgKind, Citation, EpochSpec, OverlapRequirement, SpanRange, 
 use crate::papers;
 
 /// The specification of CASPaxos.
-pub const SPEC: Spec = Spec {
+pub(crate) const SPEC: Spec = Spec {
     id: "caspaxos",
     name: text!("name", "CASPaxos"),
     summary: text!(

@@ -14,7 +14,8 @@ pub use assumptions::{Assumption, TimeoutBudget};
 pub use entry::{Entry, PROTOCOLS, Protocols, fill, register};
 #[doc(hidden)]
 pub use entry::{fill_checks, register_first_protocol};
-pub use problems::{PROBLEMS, Problem};
+pub use problems::Problem;
+pub(crate) use problems::PROBLEMS;
 #[doc(hidden)]
 pub use sandbox::SandboxDefaults;
 #[doc(hidden)]

@@ -26,7 +26,7 @@ pub enum Problem {
 }
 
 /// All problems, in the column order of the comparison table.
-pub const PROBLEMS: [Problem; 9] = [
+pub(crate) const PROBLEMS: [Problem; 9] = [
     Problem::Value,
     Problem::Log,
     Problem::Register,

@@ -158,21 +158,21 @@ impl Config {
 
     /// The nodes that take part in the transaction for a command.
     #[must_use]
-    pub fn parties(&self, command: Command) -> NodeSet {
+    pub(crate) fn parties(&self, command: Command) -> NodeSet {
         self.transaction_info(command, self.initial_coordinator()).parties
     }
 
     /// Returns whether the cost predicted by [`Self::cost`] applies to a transaction that this resource manager
     /// starts. It applies only to the first manager.
     #[must_use]
-    pub fn has_predicted_cost(&self, manager: NodeId) -> bool {
+    pub(crate) fn has_predicted_cost(&self, manager: NodeId) -> bool {
         self.managers.iter().next() == Some(manager)
     }
 
     /// What a transaction costs (Gray and Lamport §3.2 and §4.3), if nothing fails and the first manager
     /// begins it.
     #[must_use]
-    pub fn cost(&self) -> Cost {
+    pub(crate) fn cost(&self) -> Cost {
         let managers =
             if self.only_key_owners_participate { self.managers.len().min(2) } else { self.managers.len() };
         let n = managers as u32;
@@ -205,7 +205,7 @@ impl Config {
 
 /// The cost of a transaction in message delays, messages and disk writes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Cost {
+pub(crate) struct Cost {
     /// Consecutive message delays until every manager knows the outcome.
     pub delays: u32,
     /// Messages between different nodes.

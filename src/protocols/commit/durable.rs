@@ -107,7 +107,7 @@ pub(super) fn tx_as_request_id(tx: Ballot) -> RequestId {
 impl Outcomes {
     /// Returns whether a transaction committed, or `None` if its outcome is unknown.
     #[must_use]
-    pub fn get(&self, tx: Ballot) -> Option<bool> {
+    pub(crate) fn get(&self, tx: Ballot) -> Option<bool> {
         let tx = tx_as_request_id(tx);
         if self.committed.contains(tx) {
             return Some(true);
@@ -117,7 +117,7 @@ impl Outcomes {
 
     /// The number of known outcomes.
     #[must_use]
-    pub const fn count(&self) -> u32 {
+    pub(crate) const fn count(&self) -> u32 {
         self.count
     }
 

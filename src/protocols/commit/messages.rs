@@ -156,7 +156,7 @@ variants! {
 
 /// A manager's state in a transaction, as reported during 3PC's termination protocol.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum ParticipantState {
+pub(crate) enum ParticipantState {
     /// The manager has not voted, or has voted yes.
     Waiting,
     /// The manager knows that all have voted yes.

@@ -152,10 +152,13 @@ mod why;
 #[cfg(test)]
 mod tests;
 
-pub use config::{Config, Cost, config};
+pub use config::{Config, config};
+pub(crate) use config::Cost;
 pub use durable::{AcceptorRecord, Durable, Outcomes, Write};
-pub use messages::{Message, ParticipantState};
-pub use spec::{ACCEPT, ALL, Conflict, DOUBT, Layout, PREPARE, RETRY, Role, Timer, Variant};
+pub use messages::Message;
+pub(crate) use messages::ParticipantState;
+pub use spec::{ACCEPT, Conflict, DOUBT, Layout, PREPARE, RETRY, Role, Timer, Variant};
+pub(crate) use spec::ALL;
 pub use why::Why;
 
 use crate::model::{

@@ -131,7 +131,7 @@ const SKEEN: Citation =
     Citation { by: "D. Skeen", title: "Nonblocking Commit Protocols, SIGMOD", year: 1981 };
 
 /// The index of the only quorum phase in 2PC and 3PC, which requires all participants.
-pub const ALL: usize = 0;
+pub(crate) const ALL: usize = 0;
 const UNANIMOUS_PHASES: &[PhaseSpec] = &[PhaseSpec { id: "all", name: text!("phase.all", "Commit") }];
 
 phases! {
@@ -213,8 +213,8 @@ settings! {
 }
 
 /// The ID of the flaw in which a participant aborts after voting yes.
-pub const ABORTS_AFTER_YES: &str = "aborts-after-yes";
+pub(crate) const ABORTS_AFTER_YES: &str = "aborts-after-yes";
 /// The ID of the flaw in which a coordinator or acceptor announces a result before persisting it.
-pub const DECIDES_BEFORE_LOG: &str = "decides-before-log";
+pub(crate) const DECIDES_BEFORE_LOG: &str = "decides-before-log";
 /// The ID of the flaw in which a participant that gets no reply asks a second coordinator.
-pub const ASKS_ANOTHER: &str = "asks-another";
+pub(crate) const ASKS_ANOTHER: &str = "asks-another";

@@ -8,7 +8,7 @@ use std::collections::BTreeMap;
 /// A group of connected nodes that has become, or has attempted to become, the primary component (the group that
 /// serves clients).
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
-pub struct Component {
+pub(crate) struct Component {
     /// The component's epoch. In epoch zero, the whole cluster is the primary component.
     pub(super) epoch: Ballot,
     pub(super) members: NodeSet,
@@ -18,7 +18,7 @@ pub struct Component {
 
 /// The earlier components of which a new primary component must contain a quorum.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub struct ComponentHistory {
+pub(crate) struct ComponentHistory {
     /// The last primary component that the node has formed.
     pub(super) last_primary: Component,
     /// The node's later attempts to form a component, oldest first. Any of them may have succeeded at other members.
@@ -27,14 +27,14 @@ pub struct ComponentHistory {
 
 /// The votes that a set of nodes holds out of a component's total, excluding members that have left.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub struct ComponentVotes {
+pub(crate) struct ComponentVotes {
     pub(super) votes: Weight,
     pub(super) total: Weight,
 }
 
 /// The reason that a component is not primary.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum NotPrimaryReason {
+pub(crate) enum NotPrimaryReason {
     /// The component lacks a majority of the last primary component.
     NoMajority(ComponentVotes),
     /// The component lacks a majority of an earlier attempt that may have succeeded.

@@ -18,7 +18,7 @@ pub(super) const SETTLING_HEARTBEATS: u8 = 3;
 
 /// A node's suitability as leader. The highest bid wins.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct LeaderBid {
+pub(crate) struct LeaderBid {
     /// Whether the reachable nodes appear sufficient for a primary component.
     can_form_primary: bool,
     /// The total votes of the reachable nodes.

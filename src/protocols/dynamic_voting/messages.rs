@@ -8,7 +8,7 @@ use crate::model::{self, Ballot, Entry, Fact, Forge, Forgery, Index, NodeId, Nod
 
 /// A node's progress in joining the component of its epoch.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum JoinStatus {
+pub(crate) enum JoinStatus {
     /// The node is no longer in the component.
     Outside,
     /// The node is waiting to learn whether the component is primary.

@@ -114,7 +114,7 @@ pub struct Config {
 
 /// A node that runs dynamic voting.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct DynamicVoting {
+pub(crate) struct DynamicVoting {
     store: ReplicaStore,
     detector: FailureDetector,
     /// The node's membership in the component that it last joined, or `None` if it is in no component.

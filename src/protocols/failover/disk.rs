@@ -5,7 +5,7 @@ use std::fmt::Debug;
 use std::hash::Hash;
 
 /// The system-specific part of a node's durable state. It is always written as a whole and flushed.
-pub trait SystemRecord: Clone + Debug + Default + Eq + Hash + 'static {}
+pub(crate) trait SystemRecord: Clone + Debug + Default + Eq + Hash + 'static {}
 
 impl<R: Clone + Debug + Default + Eq + Hash + 'static> SystemRecord for R {}
 

@@ -18,7 +18,7 @@ pub(super) struct Follower {
 
 impl Follower {
     /// Records a connection reset, and returns whether the connection was still open.
-    pub fn mark_connection_closed(&mut self, now: LocalTime) -> bool {
+    pub(crate) fn mark_connection_closed(&mut self, now: LocalTime) -> bool {
         let is_first = self.closed_at.is_none();
         self.closed_at.get_or_insert(now);
         is_first
@@ -26,7 +26,7 @@ impl Follower {
 
     /// Returns how long the link has been known to be down, either through a reset or because the primary was
     /// silent for `timeout`.
-    pub fn link_down_duration(&self, timeout: Span, now: LocalTime) -> Span {
+    pub(crate) fn link_down_duration(&self, timeout: Span, now: LocalTime) -> Span {
         let since = self.last_heard_at.map(|heard| heard + timeout).into_iter().chain(self.closed_at).min();
         since.map_or(Span(0), |since| now - since)
     }
@@ -35,7 +35,7 @@ impl Follower {
 impl<R: SystemRecord> Replica<R> {
     /// Opens a new replication connection to `primary` and sends the first fetch. Replies on earlier connections
     /// are ignored from then on.
-    pub fn connect<P: FailoverSystem<Record = R>>(
+    pub(crate) fn connect<P: FailoverSystem<Record = R>>(
         &mut self,
         ctx: &mut StepContext<'_, P>,
         primary: NodeId,
@@ -47,13 +47,13 @@ impl<R: SystemRecord> Replica<R> {
         self.send_fetch(ctx, primary, true);
     }
 
-    pub fn on_fetch_timer<P: FailoverSystem<Record = R>>(&mut self, ctx: &mut StepContext<'_, P>) {
+    pub(crate) fn on_fetch_timer<P: FailoverSystem<Record = R>>(&mut self, ctx: &mut StepContext<'_, P>) {
         let Some(primary) = self.upstream() else { return ctx.because(Shared::IgnoredTimer {}) };
         ctx.because(Shared::AskForMore { primary, last: self.last_index() });
         self.send_fetch(ctx, primary, true);
     }
 
-    pub fn on_ship<P: FailoverSystem<Record = R>>(
+    pub(crate) fn on_ship<P: FailoverSystem<Record = R>>(
         &mut self,
         ctx: &mut StepContext<'_, P>,
         primary: NodeId,
@@ -83,7 +83,7 @@ impl<R: SystemRecord> Replica<R> {
         }
     }
 
-    pub fn on_diverged<P: FailoverSystem<Record = R>>(
+    pub(crate) fn on_diverged<P: FailoverSystem<Record = R>>(
         &mut self,
         ctx: &mut StepContext<'_, P>,
         primary: NodeId,

@@ -70,10 +70,10 @@ mod shipping;
 mod tests;
 mod words;
 
-pub use kafka::Kafka;
-pub use mysql::MySql;
+pub(crate) use kafka::Kafka;
+pub(crate) use mysql::MySql;
 pub use patroni::Patroni;
-pub use redis::Redis;
+pub(crate) use redis::Redis;
 
 use crate::model::{NodeId, Protocol, StepContext};
 

@@ -55,17 +55,17 @@ pub(super) struct PendingWrite {
 
 impl Primary {
     /// The replicas that hold the log up to an index.
-    pub fn replicas_with_entry(&self, index: Index) -> NodeSet {
+    pub(crate) fn replicas_with_entry(&self, index: Index) -> NodeSet {
         self.progress.iter().filter(|(_, own)| own.match_index >= index).map(|(node, _)| *node).collect()
     }
 
     /// Returns whether enough of the replicas in `among` store a write.
-    pub fn has_enough_copies(&self, write: &PendingWrite, among: NodeSet) -> bool {
+    pub(crate) fn has_enough_copies(&self, write: &PendingWrite, among: NodeSet) -> bool {
         self.replicas_with_entry(write.index).and(among).len() >= write.concern.required_copies
     }
 
     /// Returns the replicas whose last fetch arrived at most `span` before `now`.
-    pub fn replicas_heard_within(&self, span: Span, now: LocalTime) -> NodeSet {
+    pub(crate) fn replicas_heard_within(&self, span: Span, now: LocalTime) -> NodeSet {
         self.progress
             .iter()
             .filter(|(_, own)| now - own.last_fetch_at <= span)
@@ -74,24 +74,24 @@ impl Primary {
     }
 
     /// Returns whether the entry at `index` is still invisible to readers.
-    pub fn is_hidden_from_reads(&self, index: Index) -> bool {
+    pub(crate) fn is_hidden_from_reads(&self, index: Index) -> bool {
         let place = self.pending_writes.binary_search_by_key(&index, |write| write.index);
         place.is_ok_and(|place| self.pending_writes[place].concern.is_hidden_until_acked)
     }
 
     /// Returns the index of the oldest unanswered write.
-    pub fn first_pending_index(&self) -> Option<Index> {
+    pub(crate) fn first_pending_index(&self) -> Option<Index> {
         self.pending_writes.first().map(|write| write.index)
     }
 
     /// Disconnects a replica unless it has a newer connection, and returns whether it did so.
-    pub fn close_connection(&mut self, replica: NodeId, connection: u64) -> bool {
+    pub(crate) fn close_connection(&mut self, replica: NodeId, connection: u64) -> bool {
         self.progress.get(&replica).is_some_and(|own| own.connection <= connection)
             && self.progress.remove(&replica).is_some()
     }
 
     /// Panics if this state contradicts the set of replicas or the end of the log.
-    pub fn assert_invariants(&self, replicas: NodeSet, last: Index) {
+    pub(crate) fn assert_invariants(&self, replicas: NodeSet, last: Index) {
         for (replica, progress) in &self.progress {
             assert!(replicas.contains(*replica), "counts a node that is not a replica");
             assert!(progress.match_index <= progress.sent_index, "ships entries that are already confirmed");
@@ -114,7 +114,7 @@ impl Primary {
 
 impl<R: SystemRecord> Replica<R> {
     /// Appends a client's write and ships it to the replicas. The client waits for a [reply](Self::reply_to_writes).
-    pub fn append<P: FailoverSystem<Record = R>>(
+    pub(crate) fn append<P: FailoverSystem<Record = R>>(
         &mut self,
         ctx: &mut StepContext<'_, P>,
         command: Command,
@@ -135,7 +135,7 @@ impl<R: SystemRecord> Replica<R> {
     }
 
     /// Replies with `outcome` to the pending writes that match `is_due`. [`Outcome::Done`] acknowledges them.
-    pub fn reply_to_writes<P: FailoverSystem<Record = R>>(
+    pub(crate) fn reply_to_writes<P: FailoverSystem<Record = R>>(
         &mut self,
         ctx: &mut StepContext<'_, P>,
         outcome: Outcome,
@@ -170,7 +170,7 @@ impl<R: SystemRecord> Replica<R> {
     }
 
     /// Replies with `outcome` to the writes with the earliest deadline, and returns whether there were any.
-    pub fn on_write_timeout<P: FailoverSystem<Record = R>>(
+    pub(crate) fn on_write_timeout<P: FailoverSystem<Record = R>>(
         &mut self,
         ctx: &mut StepContext<'_, P>,
         outcome: Outcome,
@@ -183,7 +183,7 @@ impl<R: SystemRecord> Replica<R> {
         true
     }
 
-    pub fn on_fetch<P: FailoverSystem<Record = R>>(
+    pub(crate) fn on_fetch<P: FailoverSystem<Record = R>>(
         &mut self,
         ctx: &mut StepContext<'_, P>,
         from: NodeId,

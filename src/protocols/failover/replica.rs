@@ -54,14 +54,14 @@ pub(super) fn redirect_or_reject<P: FailoverSystem>(
 
 impl<R: SystemRecord> Replica<R> {
     /// A server that has just started, and has no role yet.
-    pub fn boot<P: FailoverSystem<Record = R>>(disk: Disk<R>, ctx: &mut StepContext<'_, P>) -> Self {
+    pub(crate) fn boot<P: FailoverSystem<Record = R>>(disk: Disk<R>, ctx: &mut StepContext<'_, P>) -> Self {
         ctx.because(Shared::Start { last: disk.log.last_index() });
         let incarnation = disk.link.connection.max(ctx.now.0) + 1;
         Self { disk, role: Role::Detached, incarnation }
     }
 
     /// Resumes the role that the server had before its restart, or takes its initial role on the first start.
-    pub fn resume_role<P: FailoverSystem<Record = R>>(&mut self, ctx: &mut StepContext<'_, P>) {
+    pub(crate) fn resume_role<P: FailoverSystem<Record = R>>(&mut self, ctx: &mut StepContext<'_, P>) {
         let first = ctx.config.initial_primary;
         let epoch = self.epoch().max(Ballot::new(1, first));
         match self.disk.link.primary.unwrap_or(first) {
@@ -70,31 +70,31 @@ impl<R: SystemRecord> Replica<R> {
         }
     }
 
-    pub const fn epoch(&self) -> Ballot {
+    pub(crate) const fn epoch(&self) -> Ballot {
         self.disk.link.epoch
     }
 
-    pub fn last_index(&self) -> Index {
+    pub(crate) fn last_index(&self) -> Index {
         self.disk.log.last_index()
     }
 
-    pub const fn primary(&self) -> Option<&Primary> {
+    pub(crate) const fn primary(&self) -> Option<&Primary> {
         if let Role::Primary(primary) = &self.role { Some(primary) } else { None }
     }
 
     /// Returns the primary from which this server replicates, if it is a follower.
-    pub const fn upstream(&self) -> Option<NodeId> {
+    pub(crate) const fn upstream(&self) -> Option<NodeId> {
         if let Role::Follower(_) = self.role { self.disk.link.primary } else { None }
     }
 
     /// Returns a new epoch for this server that is higher than any it has seen, and whose round is at least `round`.
-    pub fn next_epoch(&self, me: NodeId, round: u32) -> Ballot {
+    pub(crate) fn next_epoch(&self, me: NodeId, round: u32) -> Ballot {
         Ballot::new(round.max(self.epoch().round() + 1), me)
     }
 
     /// Starts accepting writes in `epoch`. If the server was also primary in the previous epoch, its pending writes
     /// keep waiting, but their copies are counted again.
-    pub fn become_primary<P: FailoverSystem<Record = R>>(
+    pub(crate) fn become_primary<P: FailoverSystem<Record = R>>(
         &mut self,
         ctx: &mut StepContext<'_, P>,
         epoch: Ballot,
@@ -117,7 +117,7 @@ impl<R: SystemRecord> Replica<R> {
     }
 
     /// Starts replicating from `primary` over a new connection.
-    pub fn become_follower<P: FailoverSystem<Record = R>>(
+    pub(crate) fn become_follower<P: FailoverSystem<Record = R>>(
         &mut self,
         ctx: &mut StepContext<'_, P>,
         primary: NodeId,
@@ -130,7 +130,7 @@ impl<R: SystemRecord> Replica<R> {
     }
 
     /// Stops accepting writes and stops replicating.
-    pub fn detach<P: FailoverSystem<Record = R>>(&mut self, ctx: &mut StepContext<'_, P>) {
+    pub(crate) fn detach<P: FailoverSystem<Record = R>>(&mut self, ctx: &mut StepContext<'_, P>) {
         if self.primary().is_some() {
             ctx.because(Shared::Demote {});
             self.reply_to_writes(ctx, Outcome::Unknown, |_, _| true);
@@ -139,7 +139,7 @@ impl<R: SystemRecord> Replica<R> {
         self.role = Role::Detached;
     }
 
-    pub fn on_message<P: FailoverSystem<Record = R>>(
+    pub(crate) fn on_message<P: FailoverSystem<Record = R>>(
         &mut self,
         ctx: &mut StepContext<'_, P>,
         from: NodeId,
@@ -167,7 +167,7 @@ impl<R: SystemRecord> Replica<R> {
     }
 
     /// Resets the connections of a process that is killed.
-    pub fn reset_connections<P: FailoverSystem<Record = R>>(&self, ctx: &mut StepContext<'_, P>) {
+    pub(crate) fn reset_connections<P: FailoverSystem<Record = R>>(&self, ctx: &mut StepContext<'_, P>) {
         ctx.because(Shared::Killed {});
         let replicas = self.primary().into_iter().flat_map(|primary| &primary.progress);
         let replicas = replicas.map(|(node, progress)| (*node, progress.connection));
@@ -179,7 +179,7 @@ impl<R: SystemRecord> Replica<R> {
 
     /// Returns `true` if the request is a write and this server is the primary. Otherwise, replies to the request
     /// and returns `false`. Reads see the log up to `visible`, and are not served if that is `None`.
-    pub fn admit_write_or_reply<P: FailoverSystem<Record = R>>(
+    pub(crate) fn admit_write_or_reply<P: FailoverSystem<Record = R>>(
         &self,
         ctx: &mut StepContext<'_, P>,
         command: Command,
@@ -210,7 +210,7 @@ impl<R: SystemRecord> Replica<R> {
         false
     }
 
-    pub fn persist_entries<P: FailoverSystem<Record = R>>(
+    pub(crate) fn persist_entries<P: FailoverSystem<Record = R>>(
         &mut self,
         ctx: &mut StepContext<'_, P>,
         entries: Vec<Entry>,
@@ -221,13 +221,13 @@ impl<R: SystemRecord> Replica<R> {
         }
     }
 
-    pub fn flush<P: FailoverSystem<Record = R>>(&mut self, ctx: &mut StepContext<'_, P>) {
+    pub(crate) fn flush<P: FailoverSystem<Record = R>>(&mut self, ctx: &mut StepContext<'_, P>) {
         ctx.because(Shared::Flush { last: self.last_index() });
         ctx.persist(&mut self.disk, Write::Flush);
     }
 
     /// Discards the entries after an index, if there are any.
-    pub fn truncate<P: FailoverSystem<Record = R>>(&mut self, ctx: &mut StepContext<'_, P>, last: Index) {
+    pub(crate) fn truncate<P: FailoverSystem<Record = R>>(&mut self, ctx: &mut StepContext<'_, P>, last: Index) {
         if last < self.last_index() {
             ctx.because(Shared::Discard { from: last + 1 });
             ctx.persist(&mut self.disk, Write::Truncate(last));
@@ -236,7 +236,7 @@ impl<R: SystemRecord> Replica<R> {
 
     /// Describes what a write depends on if `copies` of the replicas in `among` must confirm it. Only connected
     /// replicas count.
-    pub fn write_path(&self, among: NodeSet, copies: usize) -> WritePath {
+    pub(crate) fn write_path(&self, among: NodeSet, copies: usize) -> WritePath {
         let Some(primary) = self.primary() else { return WritePath::STANDALONE };
         let connected = primary.replicas_with_entry(Index(0)).and(among);
         let blocked_by =
@@ -246,7 +246,7 @@ impl<R: SystemRecord> Replica<R> {
 
     /// Returns the server's observable state. Its role code is `as_primary` if it is the primary, and `otherwise`
     /// if not.
-    pub fn inspect(&self, as_primary: u8, otherwise: u8) -> Inspection<'_> {
+    pub(crate) fn inspect(&self, as_primary: u8, otherwise: u8) -> Inspection<'_> {
         let waits_from = self.primary().and_then(Primary::first_pending_index);
         Inspection {
             role: if self.primary().is_some() { as_primary } else { otherwise },
@@ -261,7 +261,7 @@ impl<R: SystemRecord> Replica<R> {
     }
 
     /// Panics if the server's durable state or role is inconsistent.
-    pub fn assert_invariants<S>(&self, me: NodeId, config: &Config<S>) {
+    pub(crate) fn assert_invariants<S>(&self, me: NodeId, config: &Config<S>) {
         let (Disk { link, errant_entries, flushed_index, high_watermark, .. }, last) =
             (&self.disk, self.last_index());
         assert!(*flushed_index <= last, "has flushed beyond the end of its log");

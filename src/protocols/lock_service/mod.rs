@@ -89,8 +89,10 @@ mod spec;
 mod tests;
 
 pub use messages::{Durable, Message, Timer, Write};
-pub use node::{Config, LockService};
-pub use spec::{Flaws, SPEC, Set};
+pub use node::Config;
+pub(crate) use node::LockService;
+pub use spec::{Flaws, Set};
+pub(crate) use spec::SPEC;
 
 use crate::model;
 

@@ -34,7 +34,7 @@ pub struct Config {
 
 /// A node of the lock service, acting as a lock server, a client, the storage server or several of these.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct LockService {
+pub(crate) struct LockService {
     me: NodeId,
     server: Option<Server>,
     /// The durable state of the client and storage roles.

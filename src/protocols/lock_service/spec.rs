@@ -9,7 +9,7 @@ use crate::papers;
 use crate::{locking, raft};
 
 /// The static description of the lock service.
-pub const SPEC: Spec = Spec {
+pub(crate) const SPEC: Spec = Spec {
     id: "lock-service",
     name: text!("name", "Lock service"),
     summary: text!(

@@ -19,9 +19,10 @@ mod storage;
 mod why;
 
 pub use messages::Message;
-pub use picture::{cells, fields};
-pub use section::{CriticalSection, HeldLease, LockActions, ignore};
-pub use spec::{RETRY, Role, SERVER_ROLE_OFFSET, Timer, WORK};
+pub(crate) use picture::{cells, fields};
+pub(crate) use section::{CriticalSection, HeldLease, LockActions, ignore};
+pub use spec::{RETRY, Role, Timer, WORK};
+pub(crate) use spec::SERVER_ROLE_OFFSET;
 pub use storage::Storage;
 pub use why::Why;
 
@@ -36,7 +37,7 @@ use std::collections::BTreeMap;
 
 /// The assignment of nodes to the lock server, client and storage roles.
 #[derive(Clone, Debug)]
-pub struct LockNodeRoles {
+pub(crate) struct LockNodeRoles {
     /// The nodes that grant locks.
     pub servers: NodeSet,
     /// The nodes that take locks.
@@ -58,7 +59,7 @@ impl LockNodeRoles {
 
     /// Assigns the roles based on the nodes' weights.
     #[must_use]
-    pub fn of(weights: &[u8]) -> Self {
+    pub(crate) fn of(weights: &[u8]) -> Self {
         let all = NodeSet::full(weights.len());
         let of = |granting: bool| {
             let fits = move |node: &NodeId| (weights[node.index()] > 0) == granting;
@@ -77,7 +78,7 @@ impl LockNodeRoles {
 
 /// The configuration of the clients and the storage server.
 #[derive(Clone, Debug)]
-pub struct LockingConfig {
+pub(crate) struct LockingConfig {
     /// Which nodes are the lock servers, the lock clients and the storage server.
     pub crew: LockNodeRoles,
     /// How long a client works under the lock.
@@ -93,7 +94,7 @@ pub struct LockingConfig {
 impl LockingConfig {
     /// Creates the configuration, with durations from the [`WORK`] and [`RETRY`] settings.
     #[must_use]
-    pub fn new(weights: &[u8], settings: &Settings, fencing: bool) -> Self {
+    pub(crate) fn new(weights: &[u8], settings: &Settings, fencing: bool) -> Self {
         let (work, retry) = (settings.range(WORK.id), settings.range(RETRY.id));
         Self { crew: LockNodeRoles::of(weights), work, retry, fencing, late_writes: false }
     }
@@ -102,7 +103,7 @@ impl LockingConfig {
 /// Returns the quorum rule for granting locks. Any weight that the user gives to a node other than a lock server is
 /// ignored, and does not raise the default threshold.
 #[must_use]
-pub fn grant_quorum_rule(spec: &Spec, setup: &Setup<'_>) -> Rule {
+pub(crate) fn grant_quorum_rule(spec: &Spec, setup: &Setup<'_>) -> Rule {
     let servers = LockNodeRoles::of(setup.placement_weights()).servers;
     let weight = |(node, weight): (NodeId, &u8)| if servers.contains(node) { *weight } else { 0 };
     let weights: Vec<u8> = NodeId::all(setup.rule.nodes()).zip(setup.rule.weights()).map(weight).collect();
@@ -116,7 +117,7 @@ pub fn grant_quorum_rule(spec: &Spec, setup: &Setup<'_>) -> Rule {
 /// Returns the longest time, in µs, for which a client can hold a renewable lock before other clients learn that it
 /// is free.
 #[must_use]
-pub fn max_hold_time_us(setup: &Setup<'_>) -> u64 {
+pub(crate) fn max_hold_time_us(setup: &Setup<'_>) -> u64 {
     let (work, retry) = (setup.settings.range(WORK.id), setup.settings.range(RETRY.id));
     u64::from(section::REQUESTS_PER_GRANT_MAX) * work.most.0 + retry.most.0
 }
@@ -124,7 +125,7 @@ pub fn max_hold_time_us(setup: &Setup<'_>) -> u64 {
 /// Returns how long a client may have to wait for a contended lock, in µs. The order is random, so other clients
 /// may get the lock several times first.
 #[must_use]
-pub fn max_lock_wait_us(setup: &Setup<'_>) -> u64 {
+pub(crate) fn max_lock_wait_us(setup: &Setup<'_>) -> u64 {
     6 * LockNodeRoles::of(setup.placement_weights()).clients.len() as u64 * max_hold_time_us(setup)
 }
 
@@ -154,7 +155,7 @@ pub enum LockDiskWrite {
 
 impl Disk {
     /// Applies a write to the durable state.
-    pub fn apply(&mut self, put: &LockDiskWrite) {
+    pub(crate) fn apply(&mut self, put: &LockDiskWrite) {
         match *put {
             LockDiskWrite::Seq(seq) => self.seq = seq,
             LockDiskWrite::Access(access) => self.record_access(access),
@@ -167,7 +168,7 @@ impl Disk {
 
     /// The number of accesses that the storage has allowed.
     #[must_use]
-    pub fn accesses(&self) -> u32 {
+    pub(crate) fn accesses(&self) -> u32 {
         self.access.map_or(0, |access| access.count)
     }
 
@@ -200,7 +201,7 @@ pub fn write<P: Locking>(disk: &mut Disk, put: LockDiskWrite, ctx: &mut StepCont
 
 /// Redirects a request to a lock client, for use by nodes that are not clients. A retry is redirected to a
 /// different client.
-pub fn redirect<P: Locking>(
+pub(crate) fn redirect<P: Locking>(
     sent_on: &mut RedirectTracker<u32>,
     roles: &LockNodeRoles,
 

@@ -12,7 +12,7 @@ const fn number_arg(number: u32) -> Arg {
 }
 
 /// Appends the inspector fields of a client or the storage server.
-pub fn fields(
+pub(crate) fn fields(
     config: &LockingConfig,
     me: NodeId,
     section: &CriticalSection,
@@ -37,7 +37,7 @@ pub fn fields(
 }
 
 /// Appends the inspector cells for a client's lease, and for the storage server's values and highest tokens.
-pub fn cells(section: &CriticalSection, disk: &Disk, out: &mut Vec<StateCell>) {
+pub(crate) fn cells(section: &CriticalSection, disk: &Disk, out: &mut Vec<StateCell>) {
     let lease = |name, value, state| StateCell {
         group: text!("cell.leases", "Leases"),
         name,

@@ -15,7 +15,7 @@ pub(super) const REQUESTS_PER_GRANT_MAX: u8 = 4;
 
 /// A lease that was granted to the client.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub struct HeldLease {
+pub(crate) struct HeldLease {
     /// The key that identifies the lock.
     pub key: Key,
     /// The token that identifies this grant of the lock. The client sends it with each storage request, where it
@@ -46,7 +46,7 @@ enum CriticalSectionStage {
 
 /// A lock client's request queue and its progress through the critical section.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct CriticalSection {
+pub(crate) struct CriticalSection {
     request_queue: VecDeque<Command>,
     stage: CriticalSectionStage,
     /// The number of times that the client has retried acquiring the lock for its first request.
@@ -62,7 +62,7 @@ pub struct CriticalSection {
 
 /// The lock operations that the protocol must perform next for a client.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct LockActions {
+pub(crate) struct LockActions {
     /// The lease to release.
     pub back: Option<HeldLease>,
     /// The lock to acquire.
@@ -90,7 +90,7 @@ impl CriticalSection {
 
     /// Returns the lease that the client believes it holds.
     #[must_use]
-    pub const fn held_lease(&self) -> Option<HeldLease> {
+    pub(crate) const fn held_lease(&self) -> Option<HeldLease> {
         match self.stage {
             CriticalSectionStage::ReadingUnderLock(hold)
             | CriticalSectionStage::Working(hold)
@@ -103,7 +103,7 @@ impl CriticalSection {
 
     /// Returns the client's lease in the protocol-independent form that the property checks use.
     #[must_use]
-    pub fn lease(&self) -> Option<Lease> {
+    pub(crate) fn lease(&self) -> Option<Lease> {
         let writes = self.writes_under_grant;
         self.held_lease().map(|HeldLease { key, token, until, over }| Lease {
             key,
@@ -116,7 +116,7 @@ impl CriticalSection {
 
     /// The lock for which the client waits.
     #[must_use]
-    pub fn awaited_lock(&self) -> Option<Key> {
+    pub(crate) fn awaited_lock(&self) -> Option<Key> {
         self.request_queue
             .front()
             .filter(|_| self.stage == CriticalSectionStage::AwaitingLock)
@@ -125,7 +125,7 @@ impl CriticalSection {
 
     /// Returns the numeric code of the client's displayed role: lock holder, waiting for the lock, or neither.
     #[must_use]
-    pub fn role(&self) -> u8 {
+    pub(crate) fn role(&self) -> u8 {
         match (self.held_lease(), self.awaited_lock()) {
             (Some(_), _) => Role::Holder as u8,
             (None, Some(_)) => Role::Waiting as u8,
@@ -135,14 +135,14 @@ impl CriticalSection {
 
     /// Returns the number of queued requests.
     #[must_use]
-    pub fn queued_request_count(&self) -> u32 {
+    pub(crate) fn queued_request_count(&self) -> u32 {
         self.request_queue.len() as u32
     }
 
     /// Checks the client's clock at the start of each step, and abandons the work if the lease has expired. The
     /// final write is deliberately exempt, to model a delay between checking and writing. Another check would
     /// narrow that gap but could not close it.
-    pub fn check_lease_expiry<P: Locking>(
+    pub(crate) fn check_lease_expiry<P: Locking>(
         &mut self,
         timer: Option<Timer>,
         ctx: &mut StepContext<'_, P>,
@@ -165,7 +165,7 @@ impl CriticalSection {
     }
 
     /// Queues a request, and starts it if the client is idle.
-    pub fn on_request<P: Locking>(
+    pub(crate) fn on_request<P: Locking>(
         &mut self,
         config: &LockingConfig,
         command: Command,
@@ -245,7 +245,7 @@ impl CriticalSection {
     }
 
     /// Enters the critical section after a grant, by starting the lease timer and reading from the storage server.
-    pub fn granted<P: Locking>(
+    pub(crate) fn granted<P: Locking>(
         &mut self,
         config: &LockingConfig,
         hold: HeldLease,
@@ -261,7 +261,7 @@ impl CriticalSection {
     }
 
     /// Extends the lease to `until` after a successful renewal.
-    pub fn extend_lease<P: Locking>(&mut self, until: LocalTime, ctx: &mut StepContext<'_, P>) {
+    pub(crate) fn extend_lease<P: Locking>(&mut self, until: LocalTime, ctx: &mut StepContext<'_, P>) {
         if let CriticalSectionStage::ReadingUnderLock(hold)
         | CriticalSectionStage::Working(hold)
         | CriticalSectionStage::Writing(hold, _) = &mut self.stage
@@ -275,7 +275,7 @@ impl CriticalSection {
     }
 
     /// Handles the storage server's reply to `Open`, which contains the stored value.
-    pub fn on_opened<P: Locking>(
+    pub(crate) fn on_opened<P: Locking>(
         &mut self,
         config: &LockingConfig,
         from: NodeId,
@@ -321,7 +321,7 @@ impl CriticalSection {
     }
 
     /// Handles the work timer by sending the write to the storage server.
-    pub fn on_work<P: Locking>(&mut self, config: &LockingConfig, ctx: &mut StepContext<'_, P>) {
+    pub(crate) fn on_work<P: Locking>(&mut self, config: &LockingConfig, ctx: &mut StepContext<'_, P>) {
         let (CriticalSectionStage::Working(hold), Some(command)) =
             (self.stage, self.request_queue.front().copied())
         else {
@@ -349,7 +349,7 @@ impl CriticalSection {
     }
 
     /// Handles the storage server's confirmation of a write.
-    pub fn on_stored<P: Locking>(
+    pub(crate) fn on_stored<P: Locking>(
         &mut self,
         config: &LockingConfig,
         from: NodeId,
@@ -374,7 +374,7 @@ impl CriticalSection {
 
     /// Handles a rejection by the storage server, which has seen a higher token. The client has therefore lost the
     /// lock.
-    pub fn on_refused<P: Locking>(
+    pub(crate) fn on_refused<P: Locking>(
         &mut self,
         from: NodeId,
         refused: &Refused,
@@ -392,7 +392,7 @@ impl CriticalSection {
 
     /// Handles the expiry of the lease by the client's clock. If a write is already in flight, the client waits for
     /// its reply.
-    pub fn on_lease<P: Locking>(&mut self, ctx: &mut StepContext<'_, P>) -> LockActions {
+    pub(crate) fn on_lease<P: Locking>(&mut self, ctx: &mut StepContext<'_, P>) -> LockActions {
         match self.stage {
             CriticalSectionStage::ReadingUnderLock(hold) | CriticalSectionStage::Working(hold) => {
                 self.handle_lost_lease(hold, ctx)
@@ -412,7 +412,7 @@ impl CriticalSection {
     }
 
     /// Reports that the lease has expired and restarts the current request.
-    pub fn handle_lost_lease<P: Locking>(
+    pub(crate) fn handle_lost_lease<P: Locking>(
         &mut self,
         hold: HeldLease,
         ctx: &mut StepContext<'_, P>,
@@ -423,7 +423,7 @@ impl CriticalSection {
 
     /// Restarts the current request after the lease has ended, following a pause in which other clients can acquire
     /// the lock. The caller must release the lock and set the retry timer.
-    pub fn start_over<P: Locking>(&mut self, hold: HeldLease, ctx: &mut StepContext<'_, P>) -> LockActions {
+    pub(crate) fn start_over<P: Locking>(&mut self, hold: HeldLease, ctx: &mut StepContext<'_, P>) -> LockActions {
         (self.stage, self.just_released) = (CriticalSectionStage::AwaitingLock, Some(hold.key));
         cancel_timers(ctx);
         ctx.because(Why::LetOthers {});
@@ -432,7 +432,7 @@ impl CriticalSection {
 
     /// Handles the retry timer for requests to the storage server. Returns `None` if the caller must retry
     /// acquiring the lock instead.
-    pub fn on_retry<P: Locking>(
+    pub(crate) fn on_retry<P: Locking>(
         &mut self,
         config: &LockingConfig,
         ctx: &mut StepContext<'_, P>,
@@ -522,7 +522,7 @@ fn cancel_timers<P: Locking>(ctx: &mut StepContext<'_, P>) {
 }
 
 /// Ignores a reply to a request that is no longer pending.
-pub fn ignore<P: Locking>(from: NodeId, ctx: &mut StepContext<'_, P>) -> LockActions {
+pub(crate) fn ignore<P: Locking>(from: NodeId, ctx: &mut StepContext<'_, P>) -> LockActions {
     ctx.because(Why::Ignore { from });
     LockActions::default()
 }

@@ -13,7 +13,7 @@ roles! {
 }
 
 /// The first role code for lock servers, which follows the codes for clients and the storage server.
-pub const SERVER_ROLE_OFFSET: u8 = Role::WORDS.len() as u8;
+pub(crate) const SERVER_ROLE_OFFSET: u8 = Role::WORDS.len() as u8;
 
 timers! {
     /// A client's timers.

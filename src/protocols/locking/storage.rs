@@ -10,7 +10,7 @@ pub struct Storage;
 
 impl Storage {
     /// Handles the read that begins a client's critical section, or a read without a lock.
-    pub fn on_open<P: Locking>(
+    pub(crate) fn on_open<P: Locking>(
         disk: &mut Disk,
         config: &LockingConfig,
         from: NodeId,
@@ -32,7 +32,7 @@ impl Storage {
     }
 
     /// Handles a client's write by checking its token, executing it at most once and replying.
-    pub fn on_write<P: Locking>(
+    pub(crate) fn on_write<P: Locking>(
         disk: &mut Disk,
         config: &LockingConfig,
         from: NodeId,

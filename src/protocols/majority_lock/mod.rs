@@ -68,8 +68,10 @@ mod spec;
 mod tests;
 mod why;
 
-pub use node::{Config, Durable, MajorityLock, Write};
-pub use spec::{ACQUIRE, Flaws, Granting, SPEC, Set};
+pub use node::{Config, Durable, Write};
+pub(crate) use node::MajorityLock;
+pub use spec::{ACQUIRE, Flaws, Granting, Set};
+pub(crate) use spec::SPEC;
 pub use why::Why;
 
 use crate::model;

@@ -71,7 +71,7 @@ struct AcquireAttempt {
 
 /// A node of the majority lock, acting as a lock server, a client, the storage server or several of these.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct MajorityLock {
+pub(crate) struct MajorityLock {
     me: NodeId,
     disk: Durable,
     critical_section: CriticalSection,

@@ -11,7 +11,7 @@ use crate::model::{
 use crate::papers;
 
 /// The static description of the majority lock.
-pub const SPEC: Spec = Spec {
+pub(crate) const SPEC: Spec = Spec {
     id: "majority-lock",
     name: text!("name", "Majority lock"),
     summary: text!(

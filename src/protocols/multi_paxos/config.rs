@@ -23,7 +23,7 @@ pub struct Config {
 impl Config {
     /// Creates the configuration from a validated set-up.
     #[must_use]
-    pub fn new(setup: &Setup<'_>) -> Self {
+    pub(crate) fn new(setup: &Setup<'_>) -> Self {
         let (set, flaws) = (Set::of(setup.settings), Flaws::of(setup.settings));
         let election = set.election;
         // A lease is one eighth shorter than the time that its grantors wait, because clocks drift.

@@ -12,7 +12,7 @@ const BATCH_SLOTS_MAX: usize = 64;
 
 /// The slots that a leader has reported as chosen.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
-pub struct ChosenSlotsReport {
+pub(crate) struct ChosenSlotsReport {
     /// The leader's ballot. The report applies only to commands accepted in this ballot.
     pub ballot: Ballot,
     /// The last slot up to which all are chosen.

@@ -18,7 +18,7 @@ pub enum Slots {
 impl Slots {
     /// The slots as a slice.
     #[must_use]
-    pub fn as_slice(&self) -> &[(Index, Entry)] {
+    pub(crate) fn as_slice(&self) -> &[(Index, Entry)] {
         match self {
             Self::One(slot) => std::slice::from_ref(slot),
             Self::Many(slots) => slots,

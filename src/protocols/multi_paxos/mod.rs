@@ -117,12 +117,14 @@ pub use candidate::{Candidate, Report};
 pub use config::Config;
 pub use durable::{Durable, Write};
 pub use leader::{Leader, Proposal};
-pub use learner::ChosenSlotsReport;
+pub(crate) use learner::ChosenSlotsReport;
 pub use messages::{
     Accept, Accepted, Chosen, Heard, Heartbeat, Learn, Message, Nack, Prepare, Promise, Slots, Snapshot,
 };
-pub use node::{MultiPaxos, Node, Role};
-pub use spec::{ACCEPT, Flaws, Office, PREPARE, SPEC, Set, Timer};
+pub use node::{Node, Role};
+pub(crate) use node::MultiPaxos;
+pub use spec::{ACCEPT, Flaws, Office, PREPARE, Set, Timer};
+pub(crate) use spec::SPEC;
 pub use why::Why;
 
 use crate::model;

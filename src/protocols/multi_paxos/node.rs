@@ -45,7 +45,7 @@ pub struct Node {
 
 /// A node of Multi-Paxos.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct MultiPaxos {
+pub(crate) struct MultiPaxos {
     pub(super) me: NodeId,
     pub(super) node: Node,
     pub(super) role: Role,
@@ -315,7 +315,7 @@ impl MultiPaxos {
     ///
     /// # Panics
     /// Panics if an invariant is violated, which indicates a bug in this module.
-    pub fn invariants(&self, config: &Config) {
+    pub(crate) fn invariants(&self, config: &Config) {
         let Self { me, node, role } = self;
         node.assert_invariants(config);
         match role {

@@ -10,7 +10,7 @@ use std::collections::BTreeMap;
 ///
 /// A command belongs to the leader that proposed it first, even if others propose it again.
 #[derive(Clone, Debug, Default)]
-pub struct LeaderOrderBroken {
+pub(crate) struct LeaderOrderBroken {
     /// For each command, the epoch of its first leader, and the number of commands which that leader
     /// had proposed before it.
     first_proposals: BTreeMap<RequestId, (u32, u32)>,

@@ -7,7 +7,7 @@ use crate::model::{ArgKind, Citation, EpochSpec, OverlapRequirement, Span, SpanR
 use crate::papers;
 
 /// The static description of Multi-Paxos.
-pub const SPEC: Spec = Spec {
+pub(crate) const SPEC: Spec = Spec {
     id: "multi-paxos",
     name: text!("name", "Multi-Paxos"),
     summary: text!(

@@ -6,7 +6,7 @@ use crate::model::{ArgKind, EpochSpec, OverlapRequirement, SpanRange, Spec};
 use crate::papers;
 
 /// The static description of single-decree Paxos.
-pub const SPEC: Spec = Spec {
+pub(crate) const SPEC: Spec = Spec {
     id: "paxos",
     name: text!("name", "Paxos"),
     summary: text!(

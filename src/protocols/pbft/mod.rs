@@ -97,7 +97,7 @@ pub struct Config {
 
 /// A PBFT replica.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Pbft {
+pub(crate) struct Pbft {
     disk: Durable,
     service: ClientService,
     /// The prepares and commits after the stable checkpoint. A pre-prepare is the prepare of a view's primary.

@@ -74,7 +74,8 @@ mod tests;
 mod why;
 
 pub use messages::{Deposed, Message, Missing, Ship, Shipped};
-pub use spec::{ACKNOWLEDGE, Office, SPEC, Set, Timer};
+pub use spec::{ACKNOWLEDGE, Office, Set, Timer};
+pub(crate) use spec::SPEC;
 pub use why::Why;
 
 use crate::machines::Kv;
@@ -119,7 +120,7 @@ pub struct Config {
 
 /// A node that acts as either the primary or a backup.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct PrimaryBackup {
+pub(crate) struct PrimaryBackup {
     me: NodeId,
     store: ReplicaStore,
     role: Role,

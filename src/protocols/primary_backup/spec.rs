@@ -5,7 +5,7 @@ use crate::model::declare::{phases, range, roles, settings, span, switch, timers
 use crate::model::{ArgKind, Citation, EpochSpec, Span, SpanRange, Spec};
 
 /// The static description of primary-backup replication.
-pub const SPEC: Spec = Spec {
+pub(crate) const SPEC: Spec = Spec {
     id: "primary-backup",
     name: text!("name", "Primary and backups"),
     summary: text!(

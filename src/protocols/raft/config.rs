@@ -43,7 +43,7 @@ const FLAWED_LEASE_FACTOR: u64 = 20;
 impl Config {
     /// Creates the configuration from a validated set-up.
     #[must_use]
-    pub fn new(setup: &Setup<'_>) -> Self {
+    pub(crate) fn new(setup: &Setup<'_>) -> Self {
         let (set, flaws) = (Set::of(setup.settings), Flaws::of(setup.settings));
         let reads = match set.reads {
             _ if flaws.local_reads => LeaderReadMode::Local,
@@ -77,7 +77,7 @@ impl Config {
 
     /// Registers the quorum rules that membership changes may switch to, and precomputes the joint-consensus rule
     /// for each pair.
-    pub fn plan_config_changes(&mut self, changes: &[Rule]) {
+    pub(crate) fn plan_config_changes(&mut self, changes: &[Rule]) {
         let all: Vec<Rule> = [&self.rule].into_iter().chain(changes).cloned().collect();
         let pairs = || all.iter().flat_map(|now| all.iter().map(move |next| (now, next)));
         let joint =
@@ -94,7 +94,7 @@ impl Config {
 
     /// Returns the quorum rule of the active configuration, which may be joint.
     #[must_use]
-    pub fn in_force(&self, in_force: ActiveConfiguration) -> &Rule {
+    pub(crate) fn in_force(&self, in_force: ActiveConfiguration) -> &Rule {
         let index = self.config_pair_index(in_force.now, in_force.next.unwrap_or(in_force.now));
         self.joint_rules.get(index).unwrap_or(&self.rule)
     }
@@ -102,7 +102,7 @@ impl Config {
     /// Returns whether the change from configuration `now` to `next` skips joint consensus. This requires that
     /// their quorums overlap and that the settings allow it.
     #[must_use]
-    pub fn is_single_step_change(&self, now: u8, next: u8) -> bool {
+    pub(crate) fn is_single_step_change(&self, now: u8, next: u8) -> bool {
         let index = self.config_pair_index(now, next);
         let (Some(now), Some(overlaps)) = (self.joint_rules.get(index), self.quorum_overlap_cache.get(index))
         else {
@@ -121,26 +121,26 @@ impl Config {
 
     /// Returns whether servers ignore candidates while they are in contact with a leader.
     #[must_use]
-    pub fn has_sticky_leader(&self) -> bool {
+    pub(crate) fn has_sticky_leader(&self) -> bool {
         self.set.checkquorum || self.uses_leases()
     }
 
     /// Returns whether leader leases are enabled. If so, a server that hears from the leader does not help elect
     /// another server for the minimum election timeout.
     #[must_use]
-    pub fn uses_leases(&self) -> bool {
+    pub(crate) fn uses_leases(&self) -> bool {
         self.reads == LeaderReadMode::Lease
     }
 
     /// Returns the minimum election timeout.
     #[must_use]
-    pub fn min_election_timeout(&self) -> SpanRange {
+    pub(crate) fn min_election_timeout(&self) -> SpanRange {
         SpanRange::exactly(self.set.election.least)
     }
 
     /// Returns whether servers use a timer to track recent contact with the leader. Leases use the clock instead.
     #[must_use]
-    pub fn tracks_leader_contact(&self) -> bool {
+    pub(crate) fn tracks_leader_contact(&self) -> bool {
         self.set.prevote || self.set.checkquorum
     }
 }

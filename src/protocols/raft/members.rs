@@ -37,7 +37,7 @@ const fn config_change_op(configuration: u8) -> Op {
 
 /// The cluster configurations (weights and quorum thresholds) recorded in a server's log, oldest first.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub struct ConfigHistory {
+pub(crate) struct ConfigHistory {
     entries: Vec<LoggedConfig>,
 }
 
@@ -54,7 +54,7 @@ pub struct LoggedConfig {
 
 /// A requested configuration change that has not completed yet.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub struct PendingConfigChange {
+pub(crate) struct PendingConfigChange {
     /// The client's request.
     pub id: RequestId,
     /// The number of the target configuration, counting from 1.

@@ -20,7 +20,7 @@ pub enum Entries {
 impl Entries {
     /// Creates a batch by copying a slice.
     #[must_use]
-    pub fn of(entries: &[Entry]) -> Self {
+    pub(crate) fn of(entries: &[Entry]) -> Self {
         match entries {
             [] => Self::None,
             [entry] => Self::One(*entry),
@@ -30,7 +30,7 @@ impl Entries {
 
     /// The entries as a slice.
     #[must_use]
-    pub fn as_slice(&self) -> &[Entry] {
+    pub(crate) fn as_slice(&self) -> &[Entry] {
         match self {
             Self::None => &[],
             Self::One(entry) => std::slice::from_ref(entry),
@@ -40,13 +40,13 @@ impl Entries {
 
     /// The number of entries.
     #[must_use]
-    pub fn len(&self) -> u32 {
+    pub(crate) fn len(&self) -> u32 {
         self.as_slice().len() as u32
     }
 
     /// Returns whether the batch has no entries.
     #[must_use]
-    pub fn is_empty(&self) -> bool {
+    pub(crate) fn is_empty(&self) -> bool {
         self.as_slice().is_empty()
     }
 }

@@ -26,7 +26,7 @@ pub enum LeaderReadMode {
 
 /// The heartbeat rounds that confirm leadership in the current term, and the reads waiting for them.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub struct HeartbeatRounds {
+pub(crate) struct HeartbeatRounds {
     /// The number of the most recently started heartbeat round.
     current_round: u32,
     /// The number of the latest heartbeat round that a quorum has acknowledged.

@@ -7,7 +7,7 @@ use crate::model::{Index, LocalTime, NodeId, Op, Term};
 
 /// The state that a server has in every role (Raft, Figure 2).
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Server {
+pub(crate) struct Server {
     pub(super) me: NodeId,
     pub(super) durable: Durable,
     /// The last index that the server knows to be committed. The machine has applied the log up to there.

@@ -7,7 +7,7 @@ use crate::model::{ArgKind, Citation, EpochSpec, OverlapRequirement, Span, SpanR
 use crate::papers;
 
 /// The static description of Raft.
-pub const SPEC: Spec = Spec {
+pub(crate) const SPEC: Spec = Spec {
     id: "raft",
     name: text!("name", "Raft"),
     summary: text!(

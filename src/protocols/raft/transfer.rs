@@ -8,7 +8,7 @@ use crate::model::{LocalTime, NodeId};
 
 /// A leadership transfer in progress.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub struct Transfer {
+pub(crate) struct Transfer {
     /// The server that should become the leader.
     pub to: NodeId,
     /// Whether the successor has been told to stand for election.

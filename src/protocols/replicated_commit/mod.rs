@@ -114,9 +114,10 @@ mod why;
 pub use config::Config;
 pub use messages::{Durable, Ended, Inquire, Message, Prepare, Vote, Write};
 #[doc(hidden)]
-pub use mvcc::MvccNode;
-pub use node::ReplicatedCommit;
-pub use spec::{Flaws, Leading, SPEC, Set, Timer};
+pub(crate) use mvcc::MvccNode;
+pub(crate) use node::ReplicatedCommit;
+pub use spec::{Flaws, Leading, Set, Timer};
+pub(crate) use spec::SPEC;
 pub use why::Why;
 
 use crate::model;

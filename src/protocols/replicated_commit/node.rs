@@ -13,7 +13,7 @@ use crate::model::{
 
 /// A node that runs two-phase commit across Raft-replicated shards.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct ReplicatedCommit {
+pub(crate) struct ReplicatedCommit {
     pub(super) server: Server,
     /// The state that the node has only while it leads its shard.
     pub(super) shard_leader: Option<ShardLeader>,

@@ -9,7 +9,7 @@ use crate::papers;
 use crate::raft;
 
 /// The static description of two-phase commit over replicated shards.
-pub const SPEC: Spec = Spec {
+pub(crate) const SPEC: Spec = Spec {
     id: "replicated-commit",
     name: text!("name", "2PC over Raft groups"),
     summary: text!(

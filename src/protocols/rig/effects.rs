@@ -11,7 +11,7 @@ use std::sync::Arc;
 
 impl<P: Protocol> Rig<P> {
     /// Finishes the write under way at a node, and carries out the effects that waited for it.
-    pub fn complete_write(&mut self, node: NodeId) {
+    pub(crate) fn complete_write(&mut self, node: NodeId) {
         let mut executor = RigExecutor::new(self, node);
         finish_write(&mut executor);
         executor.end_step(false);

@@ -72,7 +72,7 @@ impl<P: Protocol> FaultInjector<P> {
 }
 
 /// A scripted test that is repeated with injected faults.
-pub struct FaultInjectionTest<P: Protocol> {
+pub(crate) struct FaultInjectionTest<P: Protocol> {
     /// Creates a fresh cluster with property checks enabled.
     pub cluster: fn() -> Rig<P>,
     /// A client's operations, one per request.
@@ -86,7 +86,7 @@ pub struct FaultInjectionTest<P: Protocol> {
 impl<P: Protocol> FaultInjectionTest<P> {
     /// Runs the script with each single fault, and then with `pairs` random pairs of faults. Asserts that no
     /// property is violated, that retried requests eventually get a reply, and that all replies to a write agree.
-    pub fn run_with_each_fault(&self, pairs: u32) {
+    pub(crate) fn run_with_each_fault(&self, pairs: u32) {
         let (sent, effects) = self.run_script(Vec::new());
         let acts = self.script.len() as u32;
         let messages =
@@ -160,7 +160,7 @@ impl<P: Protocol> FaultInjectionTest<P> {
 
 impl<P: Protocol> Rig<P> {
     /// Sends the client's request number `index` to the leader.
-    pub fn request_at_leader(&mut self, index: usize, op: Op) {
+    pub(crate) fn request_at_leader(&mut self, index: usize, op: Op) {
         let leads = self.ids().filter(|node| self.is_up(*node) && self.inspect(*node).leads);
         let leader = leads.max_by_key(|node| self.inspect(*node).epoch);
         self.request_as(leader.unwrap_or(NodeId(0)), request_id(index), op);

@@ -9,16 +9,16 @@ use crate::sim::{ClientPlan, Delay, Fault, FaultKind, Plan, Progress, Shutdown};
 use std::panic::{AssertUnwindSafe, catch_unwind};
 
 /// An invariant's panic message, and a function that corrupts a node's state to violate that invariant.
-pub type StateCorruption<P> = (&'static str, fn(&mut P));
+pub(crate) type StateCorruption<P> = (&'static str, fn(&mut P));
 
 /// Runs `check` and returns its panic message, or `None` if it passes.
-pub fn panic_message(check: impl FnOnce()) -> Option<String> {
+pub(crate) fn panic_message(check: impl FnOnce()) -> Option<String> {
     let panic = catch_unwind(AssertUnwindSafe(check)).err()?;
     panic.downcast_ref::<&str>().map(|text| (*text).to_owned()).or_else(|| panic.downcast_ref().cloned())
 }
 
 /// Asserts that `node` passes `check`, and that each corruption makes the check panic with the expected message.
-pub fn assert_corruptions_detected<P: Protocol>(
+pub(crate) fn assert_corruptions_detected<P: Protocol>(
     node: &P,
     check: impl Fn(&P),
     corruptions: &[StateCorruption<P>],
@@ -33,7 +33,7 @@ pub fn assert_corruptions_detected<P: Protocol>(
 
 /// Simulates four nodes, some of them Byzantine, with partitions and restarts: once for each protocol flaw and once
 /// without flaws. The protocol asserts its own invariants after every input.
-pub fn run_with_byzantine_nodes<P: Protocol>(threshold: u32) {
+pub(crate) fn run_with_byzantine_nodes<P: Protocol>(threshold: u32) {
     let (mut answered, mut violated) = (0, 0);
     for flaw in P::SPEC.flaws.iter().map(Some).chain([None]) {
         let mut settings = Settings::defaults(P::SPEC.settings);

@@ -6,7 +6,7 @@ use crate::sim::{Nodes, ObservedStep};
 
 /// Checks that a validator precommits or commits only with votes from a quorum of distinct signers.
 #[derive(Clone, Debug, Default, Hash)]
-pub struct ValidCertificates {
+pub(crate) struct ValidCertificates {
     /// The last certificate checked for each validator. It is not checked again, because the stakes may have changed.
     last_checked: Vec<Option<(SignedVote, NodeSet)>>,
 }

@@ -5,7 +5,7 @@ use crate::model::{self, Ballot, Fact, Forge, Forgery, Key, NodeId, RequestId, V
 
 /// The reason for which a version is sent.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Purpose {
+pub(crate) enum Purpose {
     /// A client writes the version.
     Write,
     /// The sender stored the version as a hint for the receiver (hinted handoff).

@@ -111,8 +111,10 @@ mod why;
 #[cfg(test)]
 mod tests;
 
-pub use messages::{Digest, Get, Got, Inquire, Message, Named, Purpose, Put, Stored};
-pub use spec::{Conflicts, Flaws, READ, Role, SPEC, Set, Timer, WRITE};
+pub use messages::{Digest, Get, Got, Inquire, Message, Named, Put, Stored};
+pub(crate) use messages::Purpose;
+pub use spec::{Conflicts, Flaws, READ, Role, Set, Timer, WRITE};
+pub(crate) use spec::SPEC;
 pub use why::Why;
 
 use crate::model::declare::fields;
@@ -186,7 +188,7 @@ impl Config {
 
 /// A Dynamo-style node, which replicates some keys and coordinates its clients' requests.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct VersionStore {
+pub(crate) struct VersionStore {
     replica: Replica,
     coordinator: Coordinator,
     gossip: Gossip,
@@ -195,7 +197,7 @@ pub struct VersionStore {
 /// Builds the ring that assigns replicas to keys. Editing weights during a run changes only each replica's votes
 /// and moves no data.
 #[must_use]
-pub fn ring(setup: &Setup<'_>) -> Ring {
+fn ring(setup: &Setup<'_>) -> Ring {
     let (Set { copies, weak, .. }, initial_weights) = (Set::of(setup.settings), setup.placement_weights());
     let without_votes = NodeId::all(initial_weights.len()).filter(|node| initial_weights[node.index()] == 0);
     // A node named in a custom quorum rule is a replica regardless of its weight.

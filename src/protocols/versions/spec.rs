@@ -6,7 +6,7 @@ use crate::model::{ArgKind, Citation, EpochSpec, SpanRange, Spec};
 use crate::papers;
 
 /// The static description of the version-vector store.
-pub const SPEC: Spec = Spec {
+pub(crate) const SPEC: Spec = Spec {
     id: "version-store",
     name: text!("name", "Version-vector store"),
     summary: text!(

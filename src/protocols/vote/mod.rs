@@ -76,7 +76,8 @@ mod voter;
 mod why;
 
 pub use motions::Motions;
-pub use spec::{DECIDE, Flaws, Role, SPEC, Set, Timer};
+pub use spec::{DECIDE, Flaws, Role, Set, Timer};
+pub(crate) use spec::SPEC;
 pub use why::Why;
 
 use crate::model::declare::{fields, messages, variants};
@@ -143,7 +144,7 @@ messages! {
 /// A node's record of one motion (a proposed write that is put to a vote): its command, the node's vote and the
 /// outcome.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub struct MotionRecord {
+pub(crate) struct MotionRecord {
     /// The command that the motion proposes.
     pub command: Command,
     /// The node's own vote, if it was asked before it knew the outcome.
@@ -196,7 +197,7 @@ impl Config {
 
 /// A node that votes on all motions and coordinates the motions that its own clients request.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Vote {
+pub(crate) struct Vote {
     me: NodeId,
     voter: Voter,
     coordinator: Coordinator,

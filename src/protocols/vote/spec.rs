@@ -6,7 +6,7 @@ use crate::model::{ArgKind, Citation, EpochSpec, OverlapRequirement, SpanRange, 
 use crate::papers;
 
 /// The static description of the weighted vote.
-pub const SPEC: Spec = Spec {
+pub(crate) const SPEC: Spec = Spec {
     id: "vote",
     name: text!("name", "Weighted vote"),
     summary: text!(

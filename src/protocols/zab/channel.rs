@@ -12,7 +12,7 @@ const BUFFERED_MESSAGES_MAX: usize = 256;
 
 /// One end of a TCP-like connection (Zab §III: the integrity, prefix and single-iteration properties of channels).
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Channel {
+pub(crate) struct Channel {
     /// The number of the connection in the leader's epoch.
     pub session: u32,
     /// The number of messages that this end has sent.
@@ -25,17 +25,17 @@ pub struct Channel {
 
 impl Channel {
     /// Creates the leader's end, which has already sent `NewEpoch` as its first message.
-    pub const fn leader_end(session: u32) -> Self {
+    pub(crate) const fn leader_end(session: u32) -> Self {
         Self { session, sent_count: 1, received_count: 0, reorder_buffer: BTreeMap::new() }
     }
 
     /// Creates the follower's end, which has already received the leader's first message.
-    pub const fn follower_end(session: u32) -> Self {
+    pub(crate) const fn follower_end(session: u32) -> Self {
         Self { session, sent_count: 0, received_count: 1, reorder_buffer: BTreeMap::new() }
     }
 
     /// Wraps `body` in a packet with the next sequence number.
-    pub const fn next_packet(&mut self, epoch: Epoch, body: Body) -> Packet {
+    pub(crate) const fn next_packet(&mut self, epoch: Epoch, body: Body) -> Packet {
         let number = self.sent_count;
         self.sent_count += 1;
         Packet { epoch, session: self.session, number, body }
@@ -43,7 +43,7 @@ impl Channel {
 
     /// Returns an incoming message if it is next in order. Early messages are buffered and duplicates are dropped.
     /// Returns `Break` if the connection is broken.
-    pub fn receive(
+    pub(crate) fn receive(
         &mut self,
         ctx: &mut StepContext<'_>,
         from: NodeId,
@@ -72,7 +72,7 @@ impl Channel {
     }
 
     /// Removes and returns the buffered message that is next in order, if it has arrived.
-    pub fn next_buffered(&mut self) -> Option<Body> {
+    pub(crate) fn next_buffered(&mut self) -> Option<Body> {
         let body = self.reorder_buffer.remove(&self.received_count)?;
         self.received_count += 1;
         Some(body)

@@ -23,7 +23,7 @@ pub struct Config {
 impl Config {
     /// Creates the configuration from a validated set-up.
     #[must_use]
-    pub fn new(setup: &Setup<'_>) -> Self {
+    pub(crate) fn new(setup: &Setup<'_>) -> Self {
         let rule = setup.rule.clone();
         let voters = rule.voters();
         Self {
@@ -37,13 +37,13 @@ impl Config {
 
     /// Returns whether servers serve reads from their local state.
     #[must_use]
-    pub fn local_reads(&self) -> bool {
+    pub(crate) fn local_reads(&self) -> bool {
         self.set.reads == Reads::Local
     }
 
     /// Whether a server is an observer.
     #[must_use]
-    pub fn is_observer(&self, node: NodeId) -> bool {
+    pub(crate) fn is_observer(&self, node: NodeId) -> bool {
         !self.voters.contains(node)
     }
 }

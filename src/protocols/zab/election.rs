@@ -11,7 +11,7 @@ use std::ops::ControlFlow::{self, Break, Continue};
 
 /// A vote. The greater vote wins: the later epoch, then the later last transaction, then the greater id.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct Vote {
+pub(crate) struct Vote {
     /// The last epoch that the proposed leader has entered.
     pub epoch: Epoch,
     /// The zxid of the proposed leader's last transaction.

@@ -9,7 +9,7 @@ use std::sync::Arc;
 
 /// The state that a server reports in its election notifications.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum ElectionState {
+pub(crate) enum ElectionState {
     /// The server is looking for a leader.
     Looking,
     /// The server follows the leader that it voted for.
@@ -53,7 +53,7 @@ variants! {
 
 /// The content of a message on a connection.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub enum Body {
+pub(crate) enum Body {
     // From the leader to its followers:
     /// Asks the follower to promise the packet's epoch.
     NewEpoch,
@@ -111,7 +111,7 @@ pub enum Body {
 
 /// Makes a follower's history equal to the leader's.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Sync {
+pub(crate) struct Sync {
     /// The last transaction that the follower has reported. The rest of this message is valid only for that
     /// history.
     pub from: Zxid,

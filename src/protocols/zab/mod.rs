@@ -134,13 +134,17 @@ mod why;
 
 pub use config::Config;
 pub use durable::{Durable, HistoryPosition, Snapshot, Write, Zxid};
-pub use election::{Looking, Vote};
+pub use election::Looking;
+pub(crate) use election::Vote;
 pub use follower::Follower;
 pub use leader::Leader;
-pub use messages::{Body, ElectionState, FollowerInfo, Message, Notification, Packet, Sync};
-pub use node::{Role, Zab};
-pub use server::Server;
-pub use spec::{COMMIT, DISCOVER, Flaws, Office, Reads, SPEC, SYNC, Set, Timer};
+pub use messages::{FollowerInfo, Message, Notification, Packet};
+pub(crate) use messages::{Body, ElectionState, Sync};
+pub use node::Role;
+pub(crate) use node::Zab;
+pub(crate) use server::Server;
+pub use spec::{COMMIT, DISCOVER, Flaws, Office, Reads, SYNC, Set, Timer};
+pub(crate) use spec::SPEC;
 pub use why::Why;
 
 pub use crate::model::Term as Epoch;

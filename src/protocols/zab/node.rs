@@ -28,7 +28,7 @@ pub enum Role {
 
 /// A Zab server.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Zab {
+pub(crate) struct Zab {
     pub(super) server: Server,
     pub(super) role: Role,
 }
@@ -300,7 +300,7 @@ impl Zab {
     ///
     /// # Panics
     /// Panics if an invariant is violated, which indicates a bug in this module.
-    pub fn assert_invariants(&self, config: &Config) {
+    pub(crate) fn assert_invariants(&self, config: &Config) {
         let Server { durable, is_observer, commit_index, .. } = &self.server;
         self.server.assert_invariants(config);
         match &self.role {

@@ -7,7 +7,7 @@ use std::collections::BTreeSet;
 
 /// The state that a server has in every role.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Server {
+pub(crate) struct Server {
     pub(super) me: NodeId,
     /// Whether the server has zero weight, and therefore receives transactions without voting.
     pub(super) is_observer: bool,

@@ -6,7 +6,7 @@ use crate::model::declare::{choices, flaws, number, phases, range, roles, settin
 use crate::model::{ArgKind, Citation, EpochSpec, OverlapRequirement, Span, SpanRange, Spec};
 
 /// The static description of Zab.
-pub const SPEC: Spec = Spec {
+pub(crate) const SPEC: Spec = Spec {
     id: "zab",
     name: text!("name", "Zab"),
     summary: text!(

@@ -24,7 +24,7 @@ pub(super) struct SignalGuard {
 
 impl SignalGuard {
     /// Catches every signal that would end the command.
-    pub fn catch() -> io::Result<Self> {
+    pub(crate) fn catch() -> io::Result<Self> {
         let signals = TERM_SIGNALS.iter().copied();
         #[cfg(unix)]
         let signals = signals.chain([signal_hook::consts::SIGHUP]);
@@ -32,7 +32,7 @@ impl SignalGuard {
     }
 
     /// Catches one Ctrl-C or SIGTERM; a second one ends the command at once. SIGHUP is left to `nohup`.
-    pub fn catch_once() -> io::Result<Self> {
+    pub(crate) fn catch_once() -> io::Result<Self> {
         let interrupt = Self::register([SIGINT, SIGTERM])?;
         let (signal, is_released) =
             (Arc::clone(&interrupt.signal), Arc::clone(&interrupt.uses_default_handler));
@@ -55,25 +55,25 @@ impl SignalGuard {
         Ok(interrupt)
     }
 
-    pub fn is_caught(&self) -> bool {
+    pub(crate) fn is_caught(&self) -> bool {
         self.exit_code().is_some()
     }
 
     /// The exit code that a shell gives for the signal that was caught: 130 for Ctrl-C.
-    pub fn exit_code(&self) -> Option<u8> {
+    pub(crate) fn exit_code(&self) -> Option<u8> {
         Some(self.signal.load(SeqCst) as u8).filter(|signal| *signal != 0).map(|signal| 128 + signal)
     }
 
     /// Terminates the process with the caught signal, because only that stops a shell loop. On platforms where this
     /// is impossible, returns the exit code instead.
-    pub fn reraise(&self) -> u8 {
+    pub(crate) fn reraise(&self) -> u8 {
         #[cfg(unix)]
         let _ = signal_hook::low_level::emulate_default_handler(self.signal.load(SeqCst) as c_int);
         self.exit_code().unwrap_or_default()
     }
 
     /// Wraps `out` so that output goes to standard error if Ctrl-C has also killed the reader of the pipe.
-    pub fn with_stderr_fallback<W: Write>(&self, out: W) -> impl Write {
+    pub(crate) fn with_stderr_fallback<W: Write>(&self, out: W) -> impl Write {
         StderrFallbackWriter(self, out)
     }
 }

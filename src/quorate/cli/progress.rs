@@ -14,12 +14,12 @@ pub(super) struct ProgressTicker {
 }
 
 impl ProgressTicker {
-    pub fn start() -> Self {
+    pub(crate) fn start() -> Self {
         Self { last_printed_at: io::stderr().is_terminal().then(Instant::now) }
     }
 
     /// Prints a progress message if enough time has passed since the previous message.
-    pub fn tick(&mut self, line: impl FnOnce() -> String) {
+    pub(crate) fn tick(&mut self, line: impl FnOnce() -> String) {
         if self.last_printed_at.is_some_and(|said| said.elapsed() >= PROGRESS_INTERVAL) {
             self.last_printed_at = Some(Instant::now());
             print_progress(&line());

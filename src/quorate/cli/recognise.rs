@@ -37,11 +37,11 @@ pub(super) enum InputFileKind {
 
 impl InputFileKind {
     /// The kinds of input file that can be loaded as a scenario.
-    pub const SCENARIO_KINDS: [Self; 5] =
+    pub(crate) const SCENARIO_KINDS: [Self; 5] =
         [Self::Scenario, Self::Lesson, Self::Script, Self::Recording, Self::Cluster];
 
     /// Guesses the intended kind of a file, which may still be invalid.
-    pub fn detect(path: &Path, text: &str) -> Option<Self> {
+    pub(crate) fn detect(path: &Path, text: &str) -> Option<Self> {
         let end = (0..=text.len().min(INSPECTED_BYTES_MAX)).rfind(|end| text.is_char_boundary(*end))?;
         let (head, page) = (&text[..end], PageFormat::from_path(path));
         if page.is_some_and(|page| page.find_runs(head).is_ok_and(|runs| !runs.is_empty())) {
@@ -93,7 +93,7 @@ impl InputFileKind {
     }
 
     /// Returns an error that suggests the right subcommand for this kind of file.
-    pub fn wrong_subcommand_error(self, name: &str, lang: Lang) -> CliError {
+    pub(crate) fn wrong_subcommand_error(self, name: &str, lang: Lang) -> CliError {
         let what = match self {
             Self::Scenario => {
                 text!(

@@ -8,9 +8,9 @@ use crate::verdict::{RequestStatus, RunSummary};
 use serde::{Deserialize, Serialize};
 
 /// The estimated size of a message's header, in bytes: sender, receiver and type.
-pub const HEADER_BYTES: u64 = 16;
+pub(crate) const HEADER_BYTES: u64 = 16;
 /// The estimated size of each field of a message, in bytes.
-pub const WORD_BYTES: u64 = 4;
+pub(crate) const WORD_BYTES: u64 = 4;
 /// The maximum number of replies to trace back to their requests when counting sequential messages.
 const TRACED_REPLIES_MAX: usize = 2_000;
 /// The maximum number of outages to list.
@@ -78,7 +78,7 @@ pub struct OutageEntry {
 /// Estimates a message's size in bytes, as a header plus one word for each field that the protocol declares. Its
 /// payload is counted by [`Trace::bulk`](crate::sim::Trace::bulk).
 #[must_use]
-pub fn approx_message_bytes(spec: &Spec, code: u8) -> u64 {
+pub(crate) fn approx_message_bytes(spec: &Spec, code: u8) -> u64 {
     let field_count = spec.messages.get(usize::from(code)).map_or(0, |word| word.args.len() as u64);
     HEADER_BYTES + WORD_BYTES * field_count
 }

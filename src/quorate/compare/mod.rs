@@ -32,8 +32,10 @@ mod tests;
 
 #[doc(hidden)]
 pub use downtime::Downtime;
-pub use metrics::{HEADER_BYTES, OutageEntry, RunMetrics, WORD_BYTES, approx_message_bytes};
-pub use request_outcomes::{OutcomeCounts, RequestOutcome, RequestOutcomes};
+pub use metrics::{OutageEntry, RunMetrics};
+pub(crate) use metrics::{HEADER_BYTES, WORD_BYTES, approx_message_bytes};
+pub use request_outcomes::{OutcomeCounts, RequestOutcomes};
+pub(crate) use request_outcomes::RequestOutcome;
 
 use crate::catalogue::Entry;
 use crate::model::Value;
@@ -44,7 +46,7 @@ use crate::verdict::{RunOutcome, RunSummary};
 /// Returns the values of acknowledged writes that were lost, because they are on no disk or the cluster continued
 /// without them.
 #[must_use]
-pub fn lost_values(run: &dyn SimulatedRun) -> Vec<Value> {
+fn lost_values(run: &dyn SimulatedRun) -> Vec<Value> {
     RunSummary::of(run).lost_values()
 }
 

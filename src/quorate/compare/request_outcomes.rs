@@ -6,7 +6,7 @@ use crate::verdict::RunSummary;
 
 /// An outcome of a request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum RequestOutcome {
+pub(crate) enum RequestOutcome {
     /// The client received a reply other than a rejection.
     Answered,
     /// The request was rejected, its outcome is unknown, or (for a write) another value was decided. Each client

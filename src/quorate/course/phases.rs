@@ -107,7 +107,7 @@ pub(super) struct PhasedSchedule {
 }
 
 impl PhasedSchedule {
-    pub fn new(partial_document: JsonObject, pending_phases: Vec<SchedulePhase>) -> Self {
+    pub(crate) fn new(partial_document: JsonObject, pending_phases: Vec<SchedulePhase>) -> Self {
         let mut phases = Self {
             partial_document,
             pending_phases,
@@ -118,12 +118,12 @@ impl PhasedSchedule {
         phases
     }
 
-    pub fn has_pending_phases(&self) -> bool {
+    pub(crate) fn has_pending_phases(&self) -> bool {
         !self.pending_phases.is_empty()
     }
 
     /// Returns the start of the waiting phase if a pending phase has claims, which cannot be checked without its event.
-    pub fn required_since(&self) -> Option<Time> {
+    pub(crate) fn required_since(&self) -> Option<Time> {
         self.pending_phases
             .iter()
             .any(|phase| !phase.claims.is_empty())
@@ -131,7 +131,7 @@ impl PhasedSchedule {
     }
 
     /// Returns the scenario document, extended to the latest time at which the waiting phase can end.
-    pub fn document(&self) -> JsonObject {
+    pub(crate) fn document(&self) -> JsonObject {
         let mut all = self.clone();
         if let Some(phase) = self.pending_phases.first() {
             all.add_phase(SchedulePhase { clients: Vec::new(), ..phase.clone() });
@@ -141,7 +141,7 @@ impl PhasedSchedule {
     }
 
     /// Returns the first trace record, from index `from` onwards, of the event that ends the current phase.
-    pub fn find_end_event(&self, run: &dyn SimulatedRun, from: usize) -> Option<Record> {
+    pub(crate) fn find_end_event(&self, run: &dyn SimulatedRun, from: usize) -> Option<Record> {
         let (event, records) = (self.pending_phases.first()?.until?, run.trace().records());
         let is_it = |place: &usize| {
             records[*place].at() >= Time::ms(self.phase_start_ms) && event.matches_record(*place, run)
@@ -150,7 +150,7 @@ impl PhasedSchedule {
     }
 
     /// Ends the waiting phase within 1 ms of its event, or after its full duration if `event` is `None`.
-    pub fn end_phase(&mut self, event: Option<Record>) {
+    pub(crate) fn end_phase(&mut self, event: Option<Record>) {
         let phase = self.pending_phases.remove(0);
         let duration = event.map_or(phase.duration, |event| event.at().0 / 1_000 + 1 - self.phase_start_ms);
         let new = NODE_ALIASES.iter().position(|alias| Some(*alias) == phase.alias.as_deref());

@@ -118,7 +118,7 @@ impl From<Scenario> for TestRequirement {
 
 impl TestRequirement {
     /// Regenerates the test scenario from the current state of its phased fault schedule, keeping the title and seed.
-    pub fn rebuild_scenario(&mut self) {
+    pub(crate) fn rebuild_scenario(&mut self) {
         let Some(phases) = &self.phases else { return };
         let mut next =
             parse_with_script(phases.document(), &self.scenario).expect("a suite has valid phases");
@@ -130,7 +130,7 @@ impl TestRequirement {
 
 impl Suite {
     /// Returns the test suite for a scenario's script, or an error that explains why there is none.
-    pub fn for_scenario(scenario: &Scenario) -> Result<Self, LocalizedText> {
+    pub(crate) fn for_scenario(scenario: &Scenario) -> Result<Self, LocalizedText> {
         let source = scenario.script().unwrap_or_default();
         let Some(name) = declared_exercise_id(source) else { return Ok(Self::without_exercise(scenario)) };
         let SuiteFile { checks, directed, around, schedules, .. } =

@@ -47,36 +47,36 @@ pub(super) struct Trial {
 }
 
 impl Trial {
-    pub fn new(requirement: TestRequirement, is_exercise: bool) -> Self {
+    pub(crate) fn new(requirement: TestRequirement, is_exercise: bool) -> Self {
         let run = requirement.scenario.run();
         Self { run, recording: Recording::of_latest_run(), requirement, is_exercise }
     }
 
-    pub const fn scenario(&self) -> &Scenario {
+    pub(crate) const fn scenario(&self) -> &Scenario {
         &self.requirement.scenario
     }
 
     /// Checks the steps so far against Raft's rules.
-    pub fn check_rules(&self) -> RuleCheck {
+    pub(crate) fn check_rules(&self) -> RuleCheck {
         RuleCheck::of(self.scenario(), &*self.run, &self.recording)
     }
 
-    pub fn event_count(&self) -> u32 {
+    pub(crate) fn event_count(&self) -> u32 {
         self.run.trace().events()
     }
 
     /// Returns the simulated time so far.
-    pub fn simulated_ms(&self) -> u64 {
+    pub(crate) fn simulated_ms(&self) -> u64 {
         self.run.computed().0 / 1_000
     }
 
     /// Returns the total size of the messages sent so far.
-    pub fn bytes_sent(&self) -> u64 {
+    pub(crate) fn bytes_sent(&self) -> u64 {
         self.run.trace().bulk()
     }
 
     /// Simulates the next part of the test run. Returns the verdict, or `None` if more work is needed.
-    pub fn advance(&mut self) -> Option<TrialVerdict> {
+    pub(crate) fn advance(&mut self) -> Option<TrialVerdict> {
         let seen = self.run.trace().records().len();
         let progress = self.run.advance(WORK_PER_SLICE);
         let may_exceed_limits = self.requirement.write_backlog > Some(REQUIRED_WRITE_BACKLOG);
@@ -122,7 +122,7 @@ impl Trial {
     }
 
     /// Simulates the whole run and returns its violation, if any.
-    pub fn run_to_violation(mut self) -> Option<Box<FailingSchedule>> {
+    pub(crate) fn run_to_violation(mut self) -> Option<Box<FailingSchedule>> {
         let verdict = std::iter::repeat_with(|| self.advance()).flatten().next()?;
         if let TrialVerdict::Violated(found) = verdict { Some(found) } else { None }
     }
@@ -130,7 +130,7 @@ impl Trial {
     /// Simulates the whole test run. Returns the number of interpreter steps that the script executed, or `None` if
     /// the run does not pass.
     #[cfg(feature = "cli")]
-    pub fn interpreter_steps_if_passed(mut self, is_raft: bool) -> Option<u64> {
+    pub(crate) fn interpreter_steps_if_passed(mut self, is_raft: bool) -> Option<u64> {
         let before = crate::script::sandbox::interpreter_step_count();
         let verdict = std::iter::repeat_with(|| self.advance()).flatten().next()?;
         let is_clean =
@@ -239,7 +239,7 @@ impl Trial {
     }
 
     /// Returns the verdict for a script that used up the whole test's step budget during this run.
-    pub fn step_limit_verdict(&self) -> TrialVerdict {
+    pub(crate) fn step_limit_verdict(&self) -> TrialVerdict {
         let why = words!(
             "The test was stopped after {millions} million steps because the code does too much work. Look \
              for a long loop that runs often.",

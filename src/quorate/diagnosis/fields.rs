@@ -30,7 +30,7 @@ pub(super) struct Field {
 
 impl Field {
     /// Whether the name contains one of these words, in any case.
-    pub fn mentions(&self, words: &[&str]) -> bool {
+    pub(crate) fn mentions(&self, words: &[&str]) -> bool {
         let name = self.name.to_ascii_lowercase();
         words.iter().any(|word| name.contains(word))
     }

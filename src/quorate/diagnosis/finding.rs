@@ -24,7 +24,7 @@ pub(super) struct FaultyStep<'a> {
 }
 
 impl<'a> FaultyStep<'a> {
-    pub const fn new(step: &'a HandlerCall, fact: LocalizedText, rule: Text) -> Self {
+    pub(crate) const fn new(step: &'a HandlerCall, fact: LocalizedText, rule: Text) -> Self {
         Self {
             step,
             fact,
@@ -37,16 +37,16 @@ impl<'a> FaultyStep<'a> {
         }
     }
 
-    pub fn detail(mut self, detail: impl Into<Option<LocalizedText>>) -> Self {
+    pub(crate) fn detail(mut self, detail: impl Into<Option<LocalizedText>>) -> Self {
         self.details.extend(detail.into());
         self
     }
 
-    pub fn line(self, line: impl Into<Option<u32>>) -> Self {
+    pub(crate) fn line(self, line: impl Into<Option<u32>>) -> Self {
         Self { line: line.into(), ..self }
     }
 
-    pub fn probe(self, probe: LineProbe) -> Self {
+    pub(crate) fn probe(self, probe: LineProbe) -> Self {
         Self { probe: Some(probe), ..self }
     }
 }

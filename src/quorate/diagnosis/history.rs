@@ -97,7 +97,7 @@ impl HandlerCall {
 }
 
 impl<'a> HandlerHistory<'a> {
-    pub fn new(
+    pub(crate) fn new(
         steps: &'a [HandlerCall],
         run: &'a dyn SimulatedRun,
         exercise: Option<&'static str>,
@@ -146,22 +146,22 @@ impl<'a> HandlerHistory<'a> {
     }
 
     /// Whether a step's node is the leader or has been one.
-    pub fn has_led(&self, step: &HandlerCall) -> bool {
+    pub(crate) fn has_led(&self, step: &HandlerCall) -> bool {
         self.wins.iter().any(|it| it.node == step.node && it.index <= step.index)
     }
 
     /// Whether a message claims leadership. It does not if nodes that have never led also send its kind.
-    pub fn is_leader_only(&self, sent: &SentScriptMessage) -> bool {
+    pub(crate) fn is_leader_only(&self, sent: &SentScriptMessage) -> bool {
         self.common.len() < KINDS_MAX && !self.common.iter().any(|it| it.has_kind_of(sent))
     }
 
-    pub fn is_raft(&self) -> bool {
+    pub(crate) fn is_raft(&self) -> bool {
         self.exercise.is_some_and(super::is_raft_exercise)
     }
 
     /// Whether a step hides what the node does about its input. This is so if a script queues its messages until a
     /// timer fires, shows its state only now and then, or shows entries without terms.
-    pub fn has_hidden_step(&self) -> bool {
+    pub(crate) fn has_hidden_step(&self) -> bool {
         let is_hidden = |step: &HandlerCall| {
             let HandlerCall { before, after, .. } = step;
             let is_new = step.is_start() || before.disk != after.disk;
@@ -176,7 +176,7 @@ impl<'a> HandlerHistory<'a> {
     }
 
     /// Whether the run shows how nodes react to a newer term, and hides no step.
-    pub fn is_observable(&self) -> bool {
+    pub(crate) fn is_observable(&self) -> bool {
         let reacts = |it: &HandlerCall| {
             it.message().is_some() && it.after.term > it.before.term && !it.sent_messages.is_empty()
         };
@@ -185,7 +185,7 @@ impl<'a> HandlerHistory<'a> {
 
     /// Returns whether work budget remains. Once it runs out, queries are incomplete and their results must be
     /// discarded.
-    pub const fn has_budget(&self) -> bool {
+    pub(crate) const fn has_budget(&self) -> bool {
         self.budget.get() > 0
     }
 
@@ -195,17 +195,17 @@ impl<'a> HandlerHistory<'a> {
         steps.iter().inspect(move |_| budget.set(budget.get().saturating_sub(1)))
     }
 
-    pub fn all(&self) -> impl DoubleEndedIterator<Item = &'a HandlerCall> + use<'a> {
+    pub(crate) fn all(&self) -> impl DoubleEndedIterator<Item = &'a HandlerCall> + use<'a> {
         self.visit(self.steps).filter(|step| !step.is_lost_in_crash)
     }
 
     /// The steps of all nodes before this one, the latest first.
-    pub fn before(&self, step: &HandlerCall) -> impl Iterator<Item = &'a HandlerCall> + use<'a> {
+    pub(crate) fn before(&self, step: &HandlerCall) -> impl Iterator<Item = &'a HandlerCall> + use<'a> {
         self.visit(&self.steps[..step.index]).rev().filter(|step| !step.is_lost_in_crash)
     }
 
     /// The earlier steps of the same node, the latest first.
-    pub fn node_steps_before(
+    pub(crate) fn node_steps_before(
         &self,
         step: &'a HandlerCall,
     ) -> impl Iterator<Item = &'a HandlerCall> + use<'a> {
@@ -213,7 +213,7 @@ impl<'a> HandlerHistory<'a> {
     }
 
     /// This step and the later steps of the same node.
-    pub fn node_steps_from(
+    pub(crate) fn node_steps_from(
         &self,
         step: &'a HandlerCall,
     ) -> impl DoubleEndedIterator<Item = &'a HandlerCall> + use<'a> {
@@ -221,7 +221,7 @@ impl<'a> HandlerHistory<'a> {
     }
 
     /// The steps of a node from `first` to `last`, inclusive.
-    pub fn between(
+    pub(crate) fn between(
         &self,
         first: &'a HandlerCall,
         last: &'a HandlerCall,
@@ -230,12 +230,12 @@ impl<'a> HandlerHistory<'a> {
     }
 
     /// The last step of a node that is up at the end of the run.
-    pub fn last(&self, node: NodeId) -> Option<&'a HandlerCall> {
+    pub(crate) fn last(&self, node: NodeId) -> Option<&'a HandlerCall> {
         self.run.inspect_last(node).and_then(|_| self.all().rfind(|step| step.node == node))
     }
 
     /// Whether the node stays up, and the run continues, long enough to act on a step.
-    pub fn has_time_to_act(&self, step: &'a HandlerCall) -> bool {
+    pub(crate) fn has_time_to_act(&self, step: &'a HandlerCall) -> bool {
         let mut incarnation = self.node_steps_from(step).skip(1);
         match incarnation.find(|it| it.is_start() || ms(it) >= ms(step) + GRACE_MS) {
             Some(later) => !later.is_start(),
@@ -244,18 +244,18 @@ impl<'a> HandlerHistory<'a> {
     }
 
     /// The step that sent the message which this step receives.
-    pub fn sender(&self, step: &HandlerCall) -> Option<&'a HandlerCall> {
+    pub(crate) fn sender(&self, step: &HandlerCall) -> Option<&'a HandlerCall> {
         step.message().map(|message| &self.steps[message.step])
     }
 
     /// Returns the step that sent the received message, if the sender is another node and was a leader.
-    pub fn sending_leader(&self, step: &HandlerCall) -> Option<&'a HandlerCall> {
+    pub(crate) fn sending_leader(&self, step: &HandlerCall) -> Option<&'a HandlerCall> {
         self.sender(step).filter(|sender| sender.after.is_leader && sender.node != step.node)
     }
 
     /// Like [`Self::sending_leader`], but ignores a leader's responses, such as a rejected vote request, and the
     /// requests for votes of a node that is a quorum by itself.
-    pub fn heartbeat(&self, step: &HandlerCall) -> Option<&'a HandlerCall> {
+    pub(crate) fn heartbeat(&self, step: &HandlerCall) -> Option<&'a HandlerCall> {
         self.sending_leader(step)
             .filter(|leader| leader.takes_lead() || self.original_request(step).is_none())
             .filter(|leader| leader.before.term == leader.after.term)
@@ -264,7 +264,7 @@ impl<'a> HandlerHistory<'a> {
     /// Like [`Self::sending_leader`], but only for a message that plays the part of AppendEntries: it names a preceding
     /// entry, or is all that the leader sends to this node when it is elected or its timer fires. Others may have
     /// another purpose, such as confirming a read.
-    pub fn append_sender(&self, step: &HandlerCall) -> Option<&'a HandlerCall> {
+    pub(crate) fn append_sender(&self, step: &HandlerCall) -> Option<&'a HandlerCall> {
         let (leader, message) = (self.sending_leader(step)?, step.message()?);
         let is_periodic = (matches!(leader.input, HandlerInput::Timer { .. }) || leader.takes_lead())
             && leader.before.term == leader.after.term
@@ -275,12 +275,12 @@ impl<'a> HandlerHistory<'a> {
     }
 
     /// Returns the message that a step sends back to the node whose message it is handling.
-    pub fn response(&self, step: &'a HandlerCall) -> Option<&'a SentScriptMessage> {
+    pub(crate) fn response(&self, step: &'a HandlerCall) -> Option<&'a SentScriptMessage> {
         step.sent_to(self.sender(step)?.node)
     }
 
     /// For a step that receives a response, returns the original request and the step that sent it.
-    pub fn original_request(&self, step: &HandlerCall) -> Option<(&'a SentScriptMessage, &'a HandlerCall)> {
+    pub(crate) fn original_request(&self, step: &HandlerCall) -> Option<(&'a SentScriptMessage, &'a HandlerCall)> {
         let peer = self.sender(step)?;
         peer.message().zip(self.sender(peer).filter(|own| own.node == step.node))
     }
@@ -316,13 +316,13 @@ impl<'a> HandlerHistory<'a> {
     }
 
     /// Returns a step's response if it is known to grant the request.
-    pub fn grant(&self, step: &'a HandlerCall) -> Option<&'a SentScriptMessage> {
+    pub(crate) fn grant(&self, step: &'a HandlerCall) -> Option<&'a SentScriptMessage> {
         let is_granting = || self.granting.is_some() && self.response_pattern(step) == self.granting;
         self.response(step).filter(|sent| sent.is_granted().unwrap_or_else(is_granting))
     }
 
     /// Whether a step says no to a request, or the node does not respond even on a later tick.
-    pub fn refuses(&self, step: &'a HandlerCall) -> bool {
+    pub(crate) fn refuses(&self, step: &'a HandlerCall) -> bool {
         if let Some(response) = self.response(step) {
             return response.is_granted() == Some(false);
         }
@@ -333,20 +333,20 @@ impl<'a> HandlerHistory<'a> {
     }
 
     /// The latest election that a step's node has started in its current term.
-    pub fn campaign(&self, step: &HandlerCall) -> Option<&'a HandlerCall> {
+    pub(crate) fn campaign(&self, step: &HandlerCall) -> Option<&'a HandlerCall> {
         let mut own = self.campaigns.iter().copied().filter(|it| it.node == step.node);
         own.rfind(|it| it.after.term == step.after.term && it.index <= step.index)
     }
 
     /// If the step receives a request for a vote, the step that started the election.
-    pub fn candidate(&self, step: &HandlerCall) -> Option<&'a HandlerCall> {
+    pub(crate) fn candidate(&self, step: &HandlerCall) -> Option<&'a HandlerCall> {
         let campaign = self.campaign(self.sender(step).filter(|sender| !sender.after.is_leader)?)?;
         (campaign.sent_to(step.node)?.text == step.message()?.text).then_some(campaign)
     }
 
     /// Returns the node itself and the peers that it heard from between two steps. `counts` filters the messages,
     /// given the receiving and the sending step.
-    pub fn peers_heard_from(
+    pub(crate) fn peers_heard_from(
         &self,
         first: &'a HandlerCall,
         last: &'a HandlerCall,
@@ -359,22 +359,22 @@ impl<'a> HandlerHistory<'a> {
 
     /// Returns whether a source line sends several types of message. Such a line is in a shared helper, so it should
     /// not be blamed.
-    pub fn is_send_helper(&self, line: u32) -> bool {
+    pub(crate) fn is_send_helper(&self, line: u32) -> bool {
         let mut sent =
             self.steps.iter().flat_map(|step| &step.sent_messages).filter(|sent| sent.line == line);
         sent.next().is_some_and(|first| sent.any(|it| !it.has_type_of(first)))
     }
 
-    pub fn is_quorum(&self, nodes: NodeSet) -> bool {
+    pub(crate) fn is_quorum(&self, nodes: NodeSet) -> bool {
         self.run.rule().is_quorum(QUORUM_PHASE, nodes)
     }
 
-    pub fn weight(&self, node: NodeId) -> u32 {
+    pub(crate) fn weight(&self, node: NodeId) -> u32 {
         self.run.rule().weight(NodeSet::only(node)).0
     }
 
     /// Formats nodes with their total weight, as in “S1, S2 (weight 2 of 5)”.
-    pub fn describe_voters(&self, nodes: NodeSet) -> LocalizedText {
+    pub(crate) fn describe_voters(&self, nodes: NodeSet) -> LocalizedText {
         let (rule, names) = (self.run.rule(), Vec::from_iter(nodes.iter().map(|node| node.to_string())));
         let names = LocalizedText::each(|lang| names.join(lang.marks().list));
         words!(
@@ -386,7 +386,7 @@ impl<'a> HandlerHistory<'a> {
     }
 
     /// Describes the timer or message that a step handles.
-    pub fn describe_input(&self, step: &'a HandlerCall) -> Option<LocalizedText> {
+    pub(crate) fn describe_input(&self, step: &'a HandlerCall) -> Option<LocalizedText> {
         let node = step.node;
         if let HandlerInput::Timer { name, .. } = &step.input {
             return Some(words!("{node} is handling its “{name}” timer.", node, name = short(name)));
@@ -402,7 +402,7 @@ impl<'a> HandlerHistory<'a> {
     }
 
     /// Describes a step's response, or says that there is none.
-    pub fn describe_response(&self, step: &'a HandlerCall) -> LocalizedText {
+    pub(crate) fn describe_response(&self, step: &'a HandlerCall) -> LocalizedText {
         match self.response(step) {
             Some(sent) => words!("It responds with {message}.", message = quoted(sent)),
             None => words!("It does not respond."),
@@ -411,7 +411,7 @@ impl<'a> HandlerHistory<'a> {
 
     /// Describes the last response between two steps that must not count towards a quorum: a response to a request
     /// from before `first`, a rejection or a duplicate.
-    pub fn describe_invalid_response(
+    pub(crate) fn describe_invalid_response(
         &self,
         first: &'a HandlerCall,
         last: &'a HandlerCall,
@@ -440,7 +440,7 @@ impl<'a> HandlerHistory<'a> {
     }
 
     /// Describes the first restart between two steps of a node, if there is one.
-    pub fn describe_restart(&self, first: &'a HandlerCall, last: &'a HandlerCall) -> Option<LocalizedText> {
+    pub(crate) fn describe_restart(&self, first: &'a HandlerCall, last: &'a HandlerCall) -> Option<LocalizedText> {
         let start = self.between(first, last).find(|step| step.is_start())?;
         Some(words!(
             "It restarted in between, at {ms} ms, after which `node.disk` was {disk}.",

@@ -142,7 +142,7 @@ pub(crate) fn is_raft_exercise(id: &str) -> bool {
 }
 
 impl RuleCheck {
-    pub fn of(scenario: &Scenario, run: &dyn SimulatedRun, recording: &Recording) -> Self {
+    pub(crate) fn of(scenario: &Scenario, run: &dyn SimulatedRun, recording: &Recording) -> Self {
         let result = examine(scenario, run, recording, |history, replay| {
             if history.is_raft() && history.has_hidden_step() {
                 return Some(Self::Hidden);
@@ -157,7 +157,7 @@ impl RuleCheck {
         result.unwrap_or(Self::Unchecked)
     }
 
-    pub fn broken(self) -> Option<(Time, Diagnosis)> {
+    pub(crate) fn broken(self) -> Option<(Time, Diagnosis)> {
         if let Self::Broken(at, found) = self { Some((at, *found)) } else { None }
     }
 }
@@ -186,7 +186,7 @@ fn examine<T>(
 impl Diagnosis {
     /// Diagnoses the first violation of a run. If there is none, call this only for a run that has failed a test
     /// requirement.
-    pub fn of(scenario: &Scenario, run: &dyn SimulatedRun) -> Option<Self> {
+    pub(crate) fn of(scenario: &Scenario, run: &dyn SimulatedRun) -> Option<Self> {
         let is_hopeless = match run.violations().first() {
             Some(violation) => violation.event > EVENTS_MAX,
             None => {
@@ -207,7 +207,7 @@ impl Diagnosis {
     }
 
     /// Diagnoses a run whose only possible failure is that it breaks one of Raft's rules.
-    pub fn of_broken_rule(scenario: &Scenario, run: &dyn SimulatedRun) -> Option<Self> {
+    pub(crate) fn of_broken_rule(scenario: &Scenario, run: &dyn SimulatedRun) -> Option<Self> {
         RuleCheck::of(scenario, run, &Recording::default()).broken().map(|(_, found)| found)
     }
 
@@ -235,7 +235,7 @@ impl Diagnosis {
     }
 
     /// Returns the evidence and the broken rule, which are displayed after [`Self::fact`].
-    pub fn explanation(&self, lang: Lang) -> String {
+    pub(crate) fn explanation(&self, lang: Lang) -> String {
         let details = self.details.iter().map(|detail| detail.get(lang).to_owned());
         let rule = self.rule.map(|rule| said!(lang, "Rule: {rule}", rule));
         Vec::from_iter(details.chain(rule)).join(lang.marks().space)

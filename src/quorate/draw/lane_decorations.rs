@@ -6,7 +6,7 @@ use crate::view::scene::geometry::{FONT_SIZE_MIN, ellipsize, estimate_text_width
 use crate::view::{FaultBarRect, Lanes, TimelineFaultBar};
 
 /// The height of the time axis above the lanes, in pixels.
-pub const AXIS_HEIGHT_PX: f64 = 20.0;
+pub(crate) const AXIS_HEIGHT_PX: f64 = 20.0;
 
 /// Draws the time labels on the axis above the lanes.
 #[must_use]
@@ -44,7 +44,7 @@ pub fn name_size(lanes: &Lanes) -> f64 {
 
 /// Draws a lane's name, and its node's weight if there is room.
 #[must_use]
-pub fn lane_label(lanes: &Lanes, id: NodeId, weight: u8) -> Vec<Shape> {
+pub(crate) fn lane_label(lanes: &Lanes, id: NodeId, weight: u8) -> Vec<Shape> {
     custom_lane_label(lanes, id, &id.to_string(), weight)
 }
 

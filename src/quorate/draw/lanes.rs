@@ -43,7 +43,7 @@ pub struct LaneRenderer<'a> {
 
 impl LaneRenderer<'_> {
     /// Draws the lanes and stores the drawn message arrows in `found`.
-    pub fn draw(&self, pen: &mut impl Pen, found: &mut Vec<Arrow>) {
+    fn draw(&self, pen: &mut impl Pen, found: &mut Vec<Arrow>) {
         self.draw_named(pen, found, &Names::default());
     }
 

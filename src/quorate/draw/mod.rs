@@ -39,10 +39,8 @@ mod story;
 mod stylesheet;
 mod svg;
 
-pub use lane_decorations::{
-    AXIS_HEIGHT_PX, custom_lane_label, fault_box, fault_box_label, fault_label_width, hatches, lane_label,
-    name_size, stop_sign_path, ticks, violation_flag_path, violation_line,
-};
+pub use lane_decorations::{custom_lane_label, fault_box, fault_box_label, fault_label_width, hatches, name_size, stop_sign_path, ticks, violation_flag_path, violation_line};
+pub(crate) use lane_decorations::{AXIS_HEIGHT_PX, lane_label};
 pub use lanes::{LaneRenderer, decision_marker_position};
 pub use pen::{Colour, MessageLabel, Pen, StrokeStyle, TextStyle};
 pub use picture::{Picture, PictureContent, PictureSubject};

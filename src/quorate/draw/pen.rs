@@ -14,21 +14,21 @@ impl Colour {
         "--down", "--good", "--accent",
     ];
     /// The colour of role names in the timeline's bars.
-    pub const INK_2: Self = Self(0);
+    pub(crate) const INK_2: Self = Self(0);
     /// The colour of timers.
-    pub const INK_3: Self = Self(7);
+    pub(crate) const INK_3: Self = Self(7);
     /// The colour of lost messages.
-    pub const BAD: Self = Self(8);
+    pub(crate) const BAD: Self = Self(8);
     /// The colour of grid lines, and of nodes whose role has the lowest rank.
-    pub const LINE_2: Self = Self(9);
+    pub(crate) const LINE_2: Self = Self(9);
     /// The background colour, which is also used for text on coloured labels.
     pub const PANEL: Self = Self(10);
     /// The colour of paused and crashed nodes.
-    pub const DOWN: Self = Self(11);
+    pub(crate) const DOWN: Self = Self(11);
     /// The colour of decisions.
-    pub const GOOD: Self = Self(12);
+    pub(crate) const GOOD: Self = Self(12);
     /// The colour of the selection.
-    pub const ACCENT: Self = Self(13);
+    pub(crate) const ACCENT: Self = Self(13);
 
     /// Returns the colour's index in [`Self::NAMES`].
     #[must_use]
@@ -123,13 +123,13 @@ impl MessageLabel {
     }
 
     /// The width and height of the label.
-    pub fn size(&self, pen: &mut impl Pen) -> (f64, f64) {
+    fn size(&self, pen: &mut impl Pen) -> (f64, f64) {
         let [size, height, pad] = self.metrics();
         ((pen.width(self.text, size) + pad).ceil(), height)
     }
 
     /// Draws the label centred on a point, and returns its width and height.
-    pub fn draw(&self, pen: &mut impl Pen, (x, y): (f64, f64)) -> (f64, f64) {
+    fn draw(&self, pen: &mut impl Pen, (x, y): (f64, f64)) -> (f64, f64) {
         let [size, ..] = self.metrics();
         let (width, height) = self.size(pen);
         pen.begin();

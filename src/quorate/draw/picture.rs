@@ -92,7 +92,7 @@ impl Picture {
 
     /// Like [`draw_with`](Self::draw_with), but uses `view` instead of the view that the story selects.
     #[must_use]
-    pub fn draw_as(&self, subject: &PictureSubject, history: LaneHistory, view: View) -> String {
+    pub(crate) fn draw_as(&self, subject: &PictureSubject, history: LaneHistory, view: View) -> String {
         let still = (view == View::Sequence).then(|| {
             let figure = Figure::still_sequence(subject.scenario, Some(subject.frame.at));
             let (still, sentence) = StillSequence::with_sentence(
@@ -135,7 +135,7 @@ impl Picture {
 
     /// Renders part of a run as an animated SVG file. Viewers who prefer reduced motion see the current position of
     /// `run`.
-    pub fn film(&self, scenario: &Scenario, run: &mut dyn SimulatedRun, from: Time, until: Time) -> String {
+    pub(crate) fn film(&self, scenario: &Scenario, run: &mut dyn SimulatedRun, from: Time, until: Time) -> String {
         let (mut frame, still) = (Frame::default(), run.moment().0);
         run.frame(&mut frame);
         let mut animation = SvgAnimation::new(from, until, still);

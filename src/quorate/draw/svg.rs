@@ -353,7 +353,7 @@ fn is_visible(shape: &Shape, values: &StyleMap) -> bool {
 
 /// Escapes text for XML. Removes control characters, bidirectional marks and characters that XML does not allow.
 #[must_use]
-pub fn escape_xml(text: &str) -> String {
+pub(crate) fn escape_xml(text: &str) -> String {
     let mut out = String::with_capacity(text.len());
     for letter in text.chars() {
         match letter {

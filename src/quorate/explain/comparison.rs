@@ -47,14 +47,14 @@ pub struct RunComparison {
 impl RunComparison {
     /// Compares two runs of the same protocol.
     #[must_use]
-    pub fn new(original: Arc<RunSummary>, edited: Arc<RunSummary>) -> Self {
+    pub(crate) fn new(original: Arc<RunSummary>, edited: Arc<RunSummary>) -> Self {
         Self::with_luck(original, edited, &Luck::default())
     }
 
     /// Compares two runs, and treats differences in the topics of `luck` as neutral if random timeouts can explain
     /// them.
     #[must_use]
-    pub fn with_luck(original: Arc<RunSummary>, edited: Arc<RunSummary>, luck: &Luck) -> Self {
+    pub(crate) fn with_luck(original: Arc<RunSummary>, edited: Arc<RunSummary>, luck: &Luck) -> Self {
         let mut aspects = classify_differences(&original, &edited);
         let luck = if is_race(&aspects, &original, &edited) { luck.clone() } else { Luck::default() };
         aspects
@@ -172,7 +172,7 @@ impl RunComparison {
     /// Returns whether the main regression is insufficient quorum overlap. That is a property of the rules, so there
     /// is no event to show for it.
     #[must_use]
-    pub fn is_about_overlap(&self) -> bool {
+    pub(crate) fn is_about_overlap(&self) -> bool {
         self.cost.as_ref().is_some_and(|cost| cost.topic() == Topic::Overlap)
     }
 
@@ -186,7 +186,7 @@ impl RunComparison {
     /// Returns the time in the edited run that best illustrates the headline. Falls back to the first new fault,
     /// election or successful request.
     #[must_use]
-    pub fn moment(&self) -> Time {
+    pub(crate) fn moment(&self) -> Time {
         let run = &self.edited;
         let own = self.focuses.iter().filter(|focus| !focus.is_of_original);
         let at = (own.chain(&self.focuses).find_map(|focus| focus.at))

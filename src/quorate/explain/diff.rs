@@ -27,7 +27,7 @@ pub enum ChangeEffect {
 /// One aspect in which two runs differ.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
-pub struct Difference {
+pub(crate) struct Difference {
     /// The fact in the original run.
     pub original: RunFact,
     /// The fact in the edited run.
@@ -46,7 +46,7 @@ impl Difference {
 
 /// Returns the differences between two runs, most important first.
 #[must_use]
-pub fn diff(original: &RunSummary, edited: &RunSummary) -> Vec<Difference> {
+pub(crate) fn diff(original: &RunSummary, edited: &RunSummary) -> Vec<Difference> {
     let mut differences = aspects(original, edited);
     differences.retain(|aspect| !is_equivalent(&aspect.original, &aspect.edited));
     // A client that gets its replies a little sooner has time for one more request.

@@ -176,7 +176,7 @@ impl RunSummary {
 
 /// Returns the facts about the quorum rules, which hold for every run.
 #[must_use]
-pub fn configuration_facts(configuration: &QuorumConfiguration) -> Vec<RunFact> {
+pub(crate) fn configuration_facts(configuration: &QuorumConfiguration) -> Vec<RunFact> {
     let mut facts = vec![
         RunFact::DisjointQuorums(configuration.disjoint_quorums().map(|gap| gap.consequence)),
         RunFact::LoneForker(configuration.node_able_to_fork_alone()),
@@ -223,7 +223,7 @@ impl RunFact {
 
     /// Returns whether the fact reports a failed run or unsafe quorum rules.
     #[must_use]
-    pub fn is_alarming(&self) -> bool {
+    pub(crate) fn is_alarming(&self) -> bool {
         self.traits().tone == Tone::Bad && self.cost() > Some(0)
     }
 

@@ -17,9 +17,11 @@ mod traits;
 
 pub use comparison::{Luck, RunComparison};
 pub(crate) use comparison::{failures, first_tries, successes};
-pub use diff::{ChangeEffect, Difference, diff};
+pub use diff::ChangeEffect;
+pub(crate) use diff::{Difference, diff};
 pub(crate) use diff::{LISTED_MAX, is_equivalent};
-pub use facts::{Requests, RunFact, configuration_facts, facts};
+pub use facts::{Requests, RunFact, facts};
+pub(crate) use facts::configuration_facts;
 pub(crate) use subject::{Focus, Period, Subject, new_failures, unfinished};
 pub use traits::severity;
 pub(crate) use traits::{Tone, Topic};

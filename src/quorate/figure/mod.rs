@@ -88,7 +88,7 @@ impl Figure {
     /// Returns whether a statement covers events after the time at which a sequence diagram must end.
     #[doc(hidden)]
     #[must_use]
-    pub fn ends_before(&self, statement: &OutcomeStatement, run: &dyn SimulatedRun) -> bool {
+    fn ends_before(&self, statement: &OutcomeStatement, run: &dyn SimulatedRun) -> bool {
         use RecordKind::{Call, Change, Fault, Return, Role};
         let (trace, filter) = (run.trace(), RecordFilter::of(&[Call, Return, Fault, Change, Role]));
         self.requested_time.filter(|at| self.view == View::Sequence && *at < statement.at).is_some_and(|at| {
@@ -118,7 +118,7 @@ impl Figure {
 
     /// Returns the kind of diagram that the figure shows.
     #[must_use]
-    pub const fn view(&self) -> View {
+    pub(crate) const fn view(&self) -> View {
         self.view
     }
 

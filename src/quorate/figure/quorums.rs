@@ -32,7 +32,7 @@ impl<'a> QuorumPicture<'a> {
 
     /// Returns the nodes that are down after the reader's toggles are applied.
     #[must_use]
-    pub fn down_nodes(&self, toggled: NodeSet) -> NodeSet {
+    pub(crate) fn down_nodes(&self, toggled: NodeSet) -> NodeSet {
         survivors::down_nodes(self.frame, toggled)
     }
 

@@ -98,7 +98,7 @@ impl History {
 
     /// Like `examine`, but collects the findings of a check that the caller ran incrementally.
     #[must_use]
-    pub fn findings(
+    pub(crate) fn findings(
         &self,
         checked: LinearizabilityReport,
         checking: &LinearizabilityCheck,
@@ -137,7 +137,7 @@ impl History {
 
     /// Returns the initial value of each register or counter, formatted for display, or `None` for other objects.
     #[must_use]
-    pub fn initial(&self) -> Option<String> {
+    pub(crate) fn initial(&self) -> Option<String> {
         let has_one = self.object.model().takes(ObjectOperation::Read)
             || matches!(self.special_checker, Some(CumulativeObject::Counter));
         has_one.then(|| self.value(self.object.initial()))
@@ -245,7 +245,7 @@ impl History {
     /// Describes the assumptions behind the verdict, and whether another initial value would change it. Returns
     /// `None` if there are no assumptions.
     #[must_use]
-    pub fn describe_assumptions(&self, findings: &Findings, lang: Lang) -> Option<String> {
+    pub(crate) fn describe_assumptions(&self, findings: &Findings, lang: Lang) -> Option<String> {
         let mut sentences = Vec::new();
         sentences.extend(
             self.initial()

@@ -206,13 +206,13 @@ impl History {
     /// Returns the name of the file's format. Unlike [`Format::name`], it distinguishes current Jepsen logs from
     /// the old etcd logs.
     #[must_use]
-    pub const fn format_name(&self) -> &'static str {
+    pub(crate) const fn format_name(&self) -> &'static str {
         self.format_name
     }
 
     /// Returns the model's command-line name and display name. Unlike [`Model`], this distinguishes counters from sets.
     #[must_use]
-    pub const fn model_names(&self) -> (&'static str, Text) {
+    pub(crate) const fn model_names(&self) -> (&'static str, Text) {
         match self.special_checker {
             Some(CumulativeObject::Counter) => (options::COUNTER_MODEL_NAME, text!("counter")),
             Some(CumulativeObject::Set(_) | CumulativeObject::Versioned(_)) | None => {
@@ -236,7 +236,7 @@ impl History {
 
     /// Starts a linearizability check that the caller advances incrementally.
     #[must_use]
-    pub fn start_check(&self, budget: Budget) -> LinearizabilityCheck {
+    pub(crate) fn start_check(&self, budget: Budget) -> LinearizabilityCheck {
         self.start_check_of(&self.calls, budget)
     }
 

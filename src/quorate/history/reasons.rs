@@ -47,7 +47,7 @@ impl History {
     /// Returns the index of the last call that wrote the value observed by the non-linearizable operation, or
     /// `None` if no call wrote it.
     #[must_use]
-    pub fn writer(&self, failure: &LinearizabilityViolation) -> Option<u32> {
+    pub(crate) fn writer(&self, failure: &LinearizabilityViolation) -> Option<u32> {
         let value = observed_value(&self.calls[failure.stuck as usize])?;
         self.earlier_calls_on_key(failure)
             .filter(|(_, call)| written_value(call) == Some(value))

@@ -169,7 +169,7 @@ pub enum MessageRole {
 impl RoundMessage {
     /// Returns why the message was lost, or `None` if it arrived or is in flight.
     #[must_use]
-    pub fn loss_reason(&self, trace: &Trace) -> Option<LossReason> {
+    pub(crate) fn loss_reason(&self, trace: &Trace) -> Option<LossReason> {
         if let RecordDetail::Vanish { why, .. } = trace.records()[self.end_record?].detail() {
             Some(why)
         } else {
@@ -181,7 +181,7 @@ impl RoundMessage {
 impl Round {
     /// Returns the requester, or `None` unless there is exactly one.
     #[must_use]
-    pub fn requester(&self) -> Option<NodeId> {
+    pub(crate) fn requester(&self) -> Option<NodeId> {
         self.requesters.iter().next().filter(|_| self.requesters.len() == 1)
     }
 

@@ -16,7 +16,7 @@ impl Scenario {
     /// Returns the ID of a Byzantine node's twin, which is a second instance with the same identity, or `None` if
     /// it has no twin.
     #[must_use]
-    pub fn twin(&self, node: NodeId) -> Option<NodeId> {
+    pub(crate) fn twin(&self, node: NodeId) -> Option<NodeId> {
         self.twins.iter().position(|own| *own == node).map(|place| NodeId::at(self.weights.len() + place))
     }
 

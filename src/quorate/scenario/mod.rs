@@ -52,7 +52,8 @@ pub use claims::occurrences::OccurrenceIndex;
 pub(crate) use claims::replay::describe_size_limit;
 pub use claims::replay::{ClaimResult, replay};
 pub(crate) use claims::review::grade_untrusted_copy;
-pub use claims::review::{StoryCheckResult, StoryChecker, StoryProblem, check_story, grade_goals, is_short};
+pub use claims::review::{StoryCheckResult, StoryChecker, StoryProblem, grade_goals, is_short};
+pub(crate) use claims::review::check_story;
 #[cfg(feature = "cli")]
 pub(crate) use claims::verify::CAPTIONS_FIELD;
 pub use claims::verify::Verification;

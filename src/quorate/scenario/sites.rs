@@ -76,7 +76,7 @@ impl Scenario {
 
     /// Looks up a site by name.
     #[must_use]
-    pub fn site(&self, name: &str) -> Option<&Site> {
+    pub(crate) fn site(&self, name: &str) -> Option<&Site> {
         self.sites.iter().find(|site| site.name == name)
     }
 

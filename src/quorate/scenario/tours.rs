@@ -29,7 +29,7 @@ const FAMOUS_SCENARIOS: [&str; 10] = [
 
 impl GalleryTour {
     /// All tours, in menu order.
-    pub const ALL: [Self; 3] = [Self::Start, Self::Break, Self::Famous];
+    const ALL: [Self; 3] = [Self::Start, Self::Break, Self::Famous];
 
     /// Returns the scenarios in this tour.
     #[must_use]

@@ -44,7 +44,7 @@ impl LocalizedText {
 
     /// Fills in the `{name}` placeholders of a template in every language.
     #[must_use]
-    pub fn with(text: &Text, values: &[(&str, &dyn LocalizedDisplay)]) -> Self {
+    pub(crate) fn with(text: &Text, values: &[(&str, &dyn LocalizedDisplay)]) -> Self {
         Self::each(|lang| text.with(lang, values))
     }
 

@@ -38,7 +38,7 @@ pub(crate) use spec::protocol_entry;
 /// The protocol ID of scripts in scenario files.
 pub const ID: &str = "script";
 /// The maximum size of a script's source, in bytes.
-pub const SOURCE_MAX: usize = 64 * 1024;
+pub(crate) const SOURCE_MAX: usize = 64 * 1024;
 
 /// The only quorum phase that scripts have.
 pub(crate) const QUORUM_PHASE: crate::model::Phase = 0;

@@ -36,7 +36,7 @@ impl Recording {
     }
 
     /// Returns the recording of the run that this thread created last, which `SimulatedRun` does not expose.
-    pub fn of_latest_run() -> Self {
+    pub(crate) fn of_latest_run() -> Self {
         Self(LATEST_JOURNAL.with_borrow(Weak::clone))
     }
 }
@@ -89,7 +89,7 @@ pub(crate) struct SentScriptMessage {
 
 impl SentScriptMessage {
     /// The items of the arrays in the message, read as log entries.
-    pub fn entries(&self) -> Vec<Entry> {
+    pub(crate) fn entries(&self) -> Vec<Entry> {
         let body = wire::parse(&self.text).unwrap_or_default();
         let arrays = body.as_object().into_iter().flatten().filter_map(|(_, field)| field.as_array());
         arrays.flatten().cloned().map(reported::parse_entry).collect()
@@ -152,7 +152,7 @@ pub(crate) struct Replay {
 
 impl Replay {
     /// Replays a run up to an event. Returns `None` for a run with changes of weights or Byzantine nodes.
-    pub fn from_run(
+    pub(crate) fn from_run(
         settings: &Settings,
         run: &dyn SimulatedRun,
         until: u32,
@@ -191,7 +191,7 @@ impl Replay {
     }
 
     /// Repeats the handler call with index `step` to find the script line of the statement that `probe` selects.
-    pub fn find_line(&self, step: usize, probe: &LineProbe) -> Option<u32> {
+    pub(crate) fn find_line(&self, step: usize, probe: &LineProbe) -> Option<u32> {
         let probe = match probe {
             LineProbe::FirstLogWrite => serde_json::json!({ "log": true }),
             LineProbe::FirstFieldWrite(name) => serde_json::json!({ "field": name }),

@@ -26,7 +26,7 @@ impl Shard {
     pub const WHOLE: Self = Self { index: 0, count: 1 };
 
     /// The maximum number of shards. Up to this limit, overflow cannot make schedule numbers collide.
-    pub const MOST: u64 = 1 << 32;
+    const MOST: u64 = 1 << 32;
 
     /// Returns shard `index` (zero-based) of `count`, or `None` if `index` is out of range or `count` exceeds
     /// [`Self::MOST`].
@@ -98,7 +98,7 @@ impl Coverage {
 
     /// Returns the protocol rules that no fault schedule has triggered. These include all rules of disabled flaws
     /// and settings.
-    pub fn unfired_rules(&self) -> impl Iterator<Item = &'static RuleSpec> + '_ {
+    pub(crate) fn unfired_rules(&self) -> impl Iterator<Item = &'static RuleSpec> + '_ {
         self.rules.iter().zip(&self.fired).filter(|(_, fired)| !**fired).map(|(word, _)| word)
     }
 }
@@ -117,7 +117,7 @@ pub struct FailingSchedule {
 impl FailingSchedule {
     /// Returns a copy whose scenario has a title, a description and a claim about the violation.
     #[must_use]
-    pub fn with_description(&self) -> Self {
+    pub(crate) fn with_description(&self) -> Self {
         Self {
             scenario: describe_counterexample(&self.scenario, &self.violation, self.schedule),
             ..self.clone()

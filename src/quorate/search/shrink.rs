@@ -36,7 +36,7 @@ pub struct ShrinkResult {
 /// Counts the notable events up to and including `event`. These are the events at which the playground's *next*
 /// button stops.
 #[must_use]
-pub fn count_notable_events(run: &dyn SimulatedRun, event: u32) -> u32 {
+pub(crate) fn count_notable_events(run: &dyn SimulatedRun, event: u32) -> u32 {
     let (trace, spec) = (run.trace(), run.spec());
     let notable = |event: &u32| {
         trace.event(*event).iter().any(|record| trace.notice(record, spec) == NoticeLevel::Notable)
@@ -237,7 +237,7 @@ impl Shrinker {
 
     /// Returns the number of candidates tried so far.
     #[must_use]
-    pub const fn tries(&self) -> u32 {
+    pub(crate) const fn tries(&self) -> u32 {
         self.tries
     }
 

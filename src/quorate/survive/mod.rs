@@ -64,10 +64,8 @@ pub(crate) use links::{preset_scenario, with_redacted_cluster};
 pub use model::analysis::Assumption;
 #[cfg(feature = "cli")]
 pub(crate) use model::private::without_logins;
-pub use model::{
-    Answer, Attribute, Cluster, ClusterCapabilities, FailedComponent, FailureStep, InterSiteLatency, Member,
-    NAME_MAX, NODES_MAX, OptionKind, OptionSpec, RACKS_MAX, SITES_MAX, STEPS_MAX, System,
-};
+pub use model::{Answer, Attribute, Cluster, ClusterCapabilities, FailedComponent, FailureStep, InterSiteLatency, Member, OptionKind, OptionSpec, STEPS_MAX, System};
+pub(crate) use model::{NAME_MAX, NODES_MAX, RACKS_MAX, SITES_MAX};
 pub use presets::{CLUSTER_PRESETS, ClusterPreset};
 pub use runs::{compare_settings, describe_client_impact, initial_playhead_time, steady_state_time};
 pub(crate) use runs::{has_row_schedule, reason_not_simulated};

@@ -46,7 +46,7 @@ use std::hash::Hasher;
 use std::sync::Mutex;
 
 /// The maximum number of runs in a sweep.
-pub const POINTS_MAX: u64 = 100_000_000;
+const POINTS_MAX: u64 = 100_000_000;
 
 /// An interval to time in each run, from a start event to the next end event.
 #[derive(Clone, Copy, Debug)]
@@ -236,7 +236,7 @@ impl Sweep {
     ///
     /// # Errors
     /// Fails if a value or a bound of a range is invalid for its field.
-    pub fn with_randomized_fields(self, randomized_fields: Vec<RandomizedField>) -> Result<Self, InputError> {
+    pub(crate) fn with_randomized_fields(self, randomized_fields: Vec<RandomizedField>) -> Result<Self, InputError> {
         let fits = |field: &RandomizedField, value: &Value| {
             let mut document = self.scenario_json.clone();
             field.axis.set_field(&mut document, value)?;
@@ -266,7 +266,7 @@ impl Sweep {
     /// # Errors
     /// Fails if the sweep varies the protocol, because a claim refers to the roles, rules and properties of one
     /// protocol.
-    pub fn with_claims(self, claims: Vec<Claim>) -> Result<Self, InputError> {
+    pub(crate) fn with_claims(self, claims: Vec<Claim>) -> Result<Self, InputError> {
         if !claims.is_empty() {
             self.check_one_protocol()?;
         }

@@ -23,9 +23,8 @@ mod why;
 pub use crate::wording::first_sentence;
 pub use causes::{CausalStep, causes};
 pub use failure::{faulty_event, faulty_event_and_line, register_script_failure_narrator};
-pub use pace::{
-    Reader, current_position, fast_forward_speed, reading_ms, replayed_events_max, slowdown_start,
-};
+pub use pace::{Reader, reading_ms};
+pub(crate) use pace::{current_position, fast_forward_speed, replayed_events_max, slowdown_start};
 pub use poster::poster;
 pub use why::{ExplanationTopic, TopicExplanation};
 
@@ -272,14 +271,14 @@ impl Narration {
 
     /// Returns the time up to which the run had been simulated when the narration was built.
     #[must_use]
-    pub const fn until(&self) -> Time {
+    pub(crate) const fn until(&self) -> Time {
         self.computed_until
     }
 
     /// Returns the index of the latest narration step at or before `event`. If several steps share an event,
     /// returns the first of them.
     #[must_use]
-    pub fn at(&self, event: u32) -> Option<usize> {
+    fn at(&self, event: u32) -> Option<usize> {
         self.step_index_at((Time(u64::MAX), event))
     }
 

@@ -54,7 +54,7 @@ pub fn reading_ms(text: &str) -> f64 {
 /// Returns the time at which playback slows down before a narration step. This is the send time of the message that
 /// arrives at the step, or that is in flight at that time.
 #[must_use]
-pub fn slowdown_start(run: &dyn SimulatedRun, stop: &NarrationStep) -> Time {
+pub(crate) fn slowdown_start(run: &dyn SimulatedRun, stop: &NarrationStep) -> Time {
     let (trace, spec) = (run.trace(), run.spec());
     // A step that is placed at a time may come long after the last arrival.
     if let Some((arrived, sent)) = arrival_and_send_records(trace, stop.event)
@@ -84,18 +84,18 @@ const NODES_PER_REPLAY_COST_UNIT: u32 = 32;
 /// Returns the playback speed (virtual time per unit of wall-clock time) that plays an uneventful period in
 /// `FAST_FORWARD_SECONDS`.
 #[must_use]
-pub fn fast_forward_speed(from: Time, until: Time) -> f64 {
+pub(crate) fn fast_forward_speed(from: Time, until: Time) -> f64 {
     until.0.saturating_sub(from.0) as f64 / (FAST_FORWARD_SECONDS * 1e6)
 }
 
 /// Returns the maximum number of events that one seek may replay without stalling playback. The limit is lower for
 /// larger clusters.
-pub fn replayed_events_max(run: &dyn SimulatedRun) -> u32 {
+pub(crate) fn replayed_events_max(run: &dyn SimulatedRun) -> u32 {
     REPLAYED_EVENTS_MAX / (1 + run.rule().nodes() as u32 / NODES_PER_REPLAY_COST_UNIT)
 }
 
 /// Returns the run's current position, precise enough to seek back to the same event.
-pub fn current_position(run: &dyn SimulatedRun) -> RunPosition {
+pub(crate) fn current_position(run: &dyn SimulatedRun) -> RunPosition {
     let (at, event) = run.moment();
     let is_later = run.trace().event(event).first().is_none_or(|record| record.at() < at);
     if is_later { RunPosition::Time(at) } else { RunPosition::Event(event) }

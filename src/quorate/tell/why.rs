@@ -68,7 +68,7 @@ impl TopicExplanation {
     /// Explains a topic at the run's current position, or returns `None` if no rule explains it. For a node, this
     /// also explains its last notable action since it took its current role.
     #[must_use]
-    pub fn of(run: &mut dyn SimulatedRun, topic: ExplanationTopic) -> Option<Self> {
+    pub(crate) fn of(run: &mut dyn SimulatedRun, topic: ExplanationTopic) -> Option<Self> {
         let (at, event) = run.moment();
         let (trace, spec) = (run.trace(), run.spec());
         let until = trace.after(at);
@@ -117,7 +117,7 @@ impl TopicExplanation {
 
     /// Returns whether the explanation is still valid in another frame of the same run.
     #[must_use]
-    pub fn is_valid_in_frame(&self, frame: &Frame) -> bool {
+    pub(crate) fn is_valid_in_frame(&self, frame: &Frame) -> bool {
         let node = |node: NodeId| frame.nodes.get(node.index()).filter(|node| node.health != Health::Crashed);
         let has_role = |record: &Record, node: &NodeFrame| {
             let RecordDetail::Role { role, epoch, .. } = record.detail() else { return true };

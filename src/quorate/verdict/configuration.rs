@@ -55,7 +55,7 @@ impl QuorumConfiguration {
 
     /// Returns the first pair of quorums that are required to overlap but are disjoint.
     #[must_use]
-    pub fn disjoint_quorums(&self) -> Option<MissingQuorumOverlap> {
+    pub(crate) fn disjoint_quorums(&self) -> Option<MissingQuorumOverlap> {
         self.rules.iter().find_map(|rule| {
             let rule = rule.with_twins(&[]);
             self.spec?.must_meet.iter().find_map(|pair| {
@@ -68,7 +68,7 @@ impl QuorumConfiguration {
     /// Returns the node with the highest weight if the protocol is Byzantine fault tolerant and that node alone
     /// could fork the log.
     #[must_use]
-    pub fn node_able_to_fork_alone(&self) -> Option<NodeId> {
+    pub(crate) fn node_able_to_fork_alone(&self) -> Option<NodeId> {
         let (spec, rule) = (self.spec.filter(|spec| spec.byzantine.is_some())?, self.rules.first()?);
         let phases: Vec<_> = spec.must_meet.iter().map(|pair| (pair.a, pair.b)).collect();
         let heaviest = NodeId::all(rule.originals()).rev().max_by_key(|node| rule.weight_of(*node))?;
@@ -78,7 +78,7 @@ impl QuorumConfiguration {
     /// Returns the maximum Byzantine weight at which any two quorums still share an honest node. Returns `None`
     /// unless the protocol is Byzantine fault tolerant and its quorums are defined by vote thresholds.
     #[must_use]
-    pub fn byzantine_weight_tolerated(&self) -> Option<u32> {
+    pub(crate) fn byzantine_weight_tolerated(&self) -> Option<u32> {
         let spec = self.spec.filter(|spec| spec.byzantine.is_some())?;
         let rule = self.rules.first().filter(|rule| rule.phase_exprs().is_empty())?;
         let both = spec.must_meet.iter().map(|pair| rule.threshold(pair.a).0 + rule.threshold(pair.b).0);
@@ -119,7 +119,7 @@ impl QuorumConfiguration {
     /// Returns the smallest set of nodes whose crash leaves no quorum, the remaining votes and the required votes.
     /// Returns `None` unless quorums are defined by vote thresholds.
     #[must_use]
-    pub fn smallest_fatal_crash_set(&self) -> Option<(NodeSet, u32, u32)> {
+    pub(crate) fn smallest_fatal_crash_set(&self) -> Option<(NodeSet, u32, u32)> {
         let of_rule = |rule: &Rule| {
             let rule = Some(rule.with_twins(&[])).filter(|rule| rule.phase_exprs().is_empty())?;
             let (needed, mut left) = (rule.thresholds().into_iter().max()?, rule.voters());
@@ -139,7 +139,7 @@ impl QuorumConfiguration {
     /// Returns the number of arbitrary crashes that the cluster tolerates, and the size of the smallest set that is
     /// a quorum in every phase. Returns `None` if writes do not depend on quorums or no quorum exists.
     #[must_use]
-    pub fn crash_tolerance_and_min_quorum_size(&self) -> Option<(u32, u32)> {
+    pub(crate) fn crash_tolerance_and_min_quorum_size(&self) -> Option<(u32, u32)> {
         let of_rule = |rule: &Rule| {
             let QuorumCrashTolerance { available, any, largest, .. } =
                 survival(&rule.with_twins(&[]), &Vec::from_iter(0..rule.phases()));

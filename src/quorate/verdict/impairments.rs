@@ -104,7 +104,7 @@ impl Impairment {
 
     /// Returns whether the fault is active at any time in `from..=until`.
     #[must_use]
-    pub fn overlaps(&self, from: Time, until: Time) -> bool {
+    pub(crate) fn overlaps(&self, from: Time, until: Time) -> bool {
         self.from <= until && self.until.is_none_or(|end| from < end)
     }
 
@@ -115,7 +115,7 @@ impl Impairment {
 
     /// Returns whether the fault crashes, powers off or pauses `node`.
     #[must_use]
-    pub fn stops_node(&self, node: NodeId) -> bool {
+    pub(crate) fn stops_node(&self, node: NodeId) -> bool {
         [ImpairmentKind::Down(node), ImpairmentKind::Unpowered(node), ImpairmentKind::Paused(node)]
             .contains(&self.kind)
     }

@@ -159,7 +159,7 @@ impl RunVerdict {
     /// Computes a verdict from the property checks alone, without the final state. Use it for a run that is still
     /// being computed, or for a recording, which does not expose the full state of its nodes.
     #[must_use]
-    pub fn from_property_checks(run: &dyn SimulatedRun) -> Self {
+    pub(crate) fn from_property_checks(run: &dyn SimulatedRun) -> Self {
         let broken = run.violations().iter().map(|broken| Finding::Violated(broken.property, broken.at));
         let missed = run.stuck().iter().filter(|missed| is_stuck(run, missed));
         let missed = missed.map(|missed| Finding::MissedDeadline(missed.property, missed.at));

@@ -67,7 +67,7 @@ impl RequestSummary {
 
     /// Returns whether the request was rejected or any attempt timed out.
     #[must_use]
-    pub fn is_rejected_or_timed_out(&self) -> bool {
+    pub(crate) fn is_rejected_or_timed_out(&self) -> bool {
         self.outcome == RequestStatus::Refused || self.first_timeout_at.is_some()
     }
 }

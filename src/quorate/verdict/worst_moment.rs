@@ -23,7 +23,7 @@ pub(crate) struct WorstMoment {
 
 impl WorstMoment {
     /// Finds the worst moment of a run, or returns `None` if the run has no faults.
-    pub fn from_run(run: &dyn SimulatedRun, summary: &RunSummary) -> Option<Self> {
+    pub(crate) fn from_run(run: &dyn SimulatedRun, summary: &RunSummary) -> Option<Self> {
         let faults = &summary.impairments;
         let ends = faults.iter().map(|fault| {
             fault.until.map_or(summary.end, |until| Time(until.0.saturating_sub(1)).min(summary.end))
@@ -79,7 +79,7 @@ impl WorstMoment {
 
     /// Returns the names of the sites that stay available during every fault. Arbiters do not count, because they
     /// store no data.
-    pub fn available_sites(&self, sites: &[Site], arbiters: NodeSet) -> Vec<String> {
+    pub(crate) fn available_sites(&self, sites: &[Site], arbiters: NodeSet) -> Vec<String> {
         let served = sites.iter().filter(|site| {
             self.available_servers_by_fault
                 .iter()

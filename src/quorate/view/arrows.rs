@@ -7,7 +7,7 @@ use crate::model::{NodeId, Span, Spec, Time};
 use crate::sim::{Record, RecordKind};
 
 /// The maximum number of arrows to draw.
-pub const ARROWS_MAX: usize = 2_400;
+pub(crate) const ARROWS_MAX: usize = 2_400;
 /// The maximum number of records to scan for one drawing. A window with more records is too long for arrows anyway.
 const SCANNED_RECORDS_MAX: usize = 160_000;
 /// The minimum width per heartbeat or heartbeat reply, in pixels. Denser heartbeats would hide the important messages.
@@ -36,7 +36,7 @@ pub struct Arrow {
 
 /// Fills `out` with the messages in the visible window of a trace. Heartbeats are omitted if there are too many
 /// messages. If there are still too many, `out` is left empty.
-pub fn arrows(records: &[Record], spec: &Spec, lanes: &Lanes, out: &mut Vec<Arrow>) {
+pub(crate) fn arrows(records: &[Record], spec: &Spec, lanes: &Lanes, out: &mut Vec<Arrow>) {
     out.clear();
     let first = records.partition_point(|record| record.at() < lanes.begin());
     let last = lanes.end() + ARRIVAL_LOOKAHEAD;
@@ -98,7 +98,7 @@ pub fn arrows(records: &[Record], spec: &Spec, lanes: &Lanes, out: &mut Vec<Arro
 
 /// One bucket in the histogram of the messages that a node sends.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Traffic {
+pub(crate) struct Traffic {
     /// The sender.
     pub node: NodeId,
     /// The centre of the bucket, in pixels.
@@ -108,14 +108,14 @@ pub struct Traffic {
 }
 
 /// The width of a traffic histogram bucket, in pixels.
-pub const TRAFFIC_BUCKET_PX: f64 = 4.0;
+pub(crate) const TRAFFIC_BUCKET_PX: f64 = 4.0;
 
 /// The maximum number of records sampled per bucket. The count is extrapolated from this sample.
 const BUCKET_SAMPLES_MAX: usize = 200;
 
 /// Returns a histogram of the messages that each node sends in the visible window.
 #[must_use]
-pub fn traffic(records: &[Record], lanes: &Lanes) -> Vec<Traffic> {
+pub(crate) fn traffic(records: &[Record], lanes: &Lanes) -> Vec<Traffic> {
     let buckets = (lanes.span() / TRAFFIC_BUCKET_PX).ceil().max(1.0) as usize;
     let begin = |bucket: usize| {
         let at = lanes.time(lanes.left + bucket as f64 * TRAFFIC_BUCKET_PX);

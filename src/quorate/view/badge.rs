@@ -30,7 +30,7 @@ pub struct VerdictBadge {
 impl VerdictBadge {
     /// The badge for the `verdict` on `run`, at the moment of `frame`.
     #[must_use]
-    pub fn from_verdict(verdict: &RunVerdict, run: &dyn SimulatedRun, frame: &Frame) -> Self {
+    pub(crate) fn from_verdict(verdict: &RunVerdict, run: &dyn SimulatedRun, frame: &Frame) -> Self {
         // Prefer a violation to a lost write, because a violation has a time and a witness.
         let (also_lost_write, findings) = match verdict.findings.as_slice() {
             [Finding::LostWrite, rest @ ..] if matches!(rest, [Finding::Violated(..), ..]) => (true, rest),

@@ -99,7 +99,7 @@ fn format_requirement(property: &crate::model::PropertySpec, lang: Lang) -> Stri
 
 /// Returns a caption that describes the evidence for a violation.
 #[must_use]
-pub fn violation_caption(violation: &Violation, lang: Lang) -> Caption {
+pub(crate) fn violation_caption(violation: &Violation, lang: Lang) -> Caption {
     Caption {
         text: violation.witness.sentence(lang),
         small: format_requirement(violation.property, lang),
@@ -279,7 +279,7 @@ fn format_quorum_progress(tally: &QuorumTally, spec: &Spec, lang: Lang) -> Strin
 
 /// Returns whether a record is of a kind that captions describe.
 #[must_use]
-pub fn is_describable(record: &Record) -> bool {
+pub(crate) fn is_describable(record: &Record) -> bool {
     match record.kind {
         RecordKind::Because | RecordKind::Crash | RecordKind::Pause | RecordKind::Resume => true,
         RecordKind::Boot => record.at().0 > 0,

@@ -42,7 +42,7 @@ pub struct CurrentRound {
 impl CurrentRound {
     /// Describes the round at a frame, or returns `None` until the code for rounds is loaded.
     #[must_use]
-    pub fn at(layout: &Layout, run: &dyn SimulatedRun, frame: &Frame, lang: Lang) -> Option<Self> {
+    pub(crate) fn at(layout: &Layout, run: &dyn SimulatedRun, frame: &Frame, lang: Lang) -> Option<Self> {
         Some(ROUND_DESCRIBER.get()?.0(&SceneFormatter::new(run, layout, lang), frame))
     }
 }

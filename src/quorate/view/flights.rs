@@ -17,11 +17,11 @@ pub enum MessageColour {
 
 impl MessageColour {
     /// The number of colours.
-    pub const COUNT: usize = 9;
+    pub(crate) const COUNT: usize = 9;
 
     /// Index in a table of [`Self::COUNT`] colours: the hues from 0, then grey, then red.
     #[must_use]
-    pub const fn index(self) -> usize {
+    pub(crate) const fn index(self) -> usize {
         match self {
             Self::Hue(hue) => (hue % 7) as usize,
             Self::Grey => 7,
@@ -31,14 +31,14 @@ impl MessageColour {
 
     /// The CSS class of the colour.
     #[must_use]
-    pub const fn class(self) -> &'static str {
+    const fn class(self) -> &'static str {
         ["hue-0", "hue-1", "hue-2", "hue-3", "hue-4", "hue-5", "hue-6", "grey", "red"][self.index()]
     }
 }
 
 /// Returns the colour of a message: grey for a heartbeat, red for a rejection, and otherwise the colour of its epoch.
 #[must_use]
-pub fn message_colour(spec: &Spec, brief: &Fact) -> MessageColour {
+pub(crate) fn message_colour(spec: &Spec, brief: &Fact) -> MessageColour {
     match spec.messages.get(usize::from(brief.code)).map(|word| word.tone) {
         Some(MessageTone::Plain | MessageTone::Yes) => MessageColour::Hue(message_hue(spec, brief)),
         Some(MessageTone::No) => MessageColour::Red,
@@ -57,7 +57,7 @@ pub(crate) fn message_hue(spec: &Spec, brief: &Fact) -> u8 {
 
 /// The path of a message: a quadratic Bézier curve.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Curve {
+pub(crate) struct Curve {
     /// The start point.
     pub start: (f64, f64),
     /// The control point.
@@ -69,7 +69,7 @@ pub struct Curve {
 impl Curve {
     /// Returns the point at the curve parameter `u`, which ranges from 0 to 1.
     #[must_use]
-    pub fn at(&self, u: f64) -> (f64, f64) {
+    pub(crate) fn at(&self, u: f64) -> (f64, f64) {
         let v = 1.0 - u;
         let mix = |a: f64, b: f64, c: f64| v * v * a + 2.0 * v * u * b + u * u * c;
         (mix(self.start.0, self.control.0, self.end.0), mix(self.start.1, self.control.1, self.end.1))
@@ -77,7 +77,7 @@ impl Curve {
 
     /// Returns the segment of the curve between two parameter values.
     #[must_use]
-    pub fn part(&self, from: f64, until: f64) -> Self {
+    pub(crate) fn part(&self, from: f64, until: f64) -> Self {
         let lerp = |a: (f64, f64), b: (f64, f64), u: f64| (a.0 + (b.0 - a.0) * u, a.1 + (b.1 - a.1) * u);
         let control = lerp(lerp(self.start, self.control, from), lerp(self.control, self.end, from), until);
         Self { start: self.at(from), control, end: self.at(until) }
@@ -85,12 +85,12 @@ impl Curve {
 }
 
 /// The wall-clock time that a typical message takes to arrive at the default playback speed, in seconds.
-pub const DEFAULT_FLIGHT_SECONDS: f64 = 0.9;
+pub(crate) const DEFAULT_FLIGHT_SECONDS: f64 = 0.9;
 
 /// Returns the fraction of its path that a message has travelled. With reduced motion, the message stays at a fixed
 /// position.
 #[must_use]
-pub fn flight_progress(flight: &InFlightMessage, at: Time, reduced_motion: bool) -> f64 {
+pub(crate) fn flight_progress(flight: &InFlightMessage, at: Time, reduced_motion: bool) -> f64 {
     match (reduced_motion, flight.lost.is_some()) {
         (false, _) => f64::from(flight.progress(at)),
         (true, true) => 0.42,
@@ -100,7 +100,7 @@ pub fn flight_progress(flight: &InFlightMessage, at: Time, reduced_motion: bool)
 
 /// Returns a short label for the reply that a client receives.
 #[must_use]
-pub fn reply_label(outcome: Outcome, lang: Lang) -> String {
+pub(crate) fn reply_label(outcome: Outcome, lang: Lang) -> String {
     match outcome {
         Outcome::Done => said!(lang, "done"),
         Outcome::Refused => said!(lang, "rejected"),

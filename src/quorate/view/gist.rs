@@ -24,7 +24,7 @@ impl ComparableSummary {
     /// Describes the most important difference from `before` in one sentence. Lost writes and violations take
     /// priority, followed by whether the cluster is stuck, the result, failed requests, outages and leaders.
     #[must_use]
-    pub fn describe_change(&self, before: &Self, lang: Lang) -> String {
+    fn describe_change(&self, before: &Self, lang: Lang) -> String {
         self.describe_change_with_names(before, BEFORE_AND_NOW.map(|name| name.get(lang)), lang)
     }
 

@@ -174,7 +174,7 @@ impl LaneHistory {
 
     /// The time up to which the history is known.
     #[must_use]
-    pub const fn until(&self) -> Time {
+    pub(crate) const fn until(&self) -> Time {
         self.until
     }
 
@@ -199,7 +199,7 @@ impl LaneHistory {
 impl LaneState {
     /// The prominence of the state: the rank of the role, or 0 for a paused or crashed node.
     #[must_use]
-    pub fn rank(self, spec: &Spec) -> u8 {
+    pub(crate) fn rank(self, spec: &Spec) -> u8 {
         match self {
             Self::Role { role, .. } => spec.roles.get(usize::from(role)).map_or(0, |word| word.rank),
             Self::Paused | Self::Crashed => 0,

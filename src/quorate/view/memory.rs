@@ -50,7 +50,7 @@ pub struct LinearizationRef<'a> {
 
 /// A cell for every register that was used by the time `now`, sorted by name.
 #[must_use]
-pub fn memory_cells(
+pub(crate) fn memory_cells(
     operations: &[Operation],
     linearization: LinearizationRef<'_>,
     now: Time,

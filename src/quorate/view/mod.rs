@@ -55,13 +55,12 @@ mod terms;
 mod testing;
 mod trace_query;
 
-pub use arrows::{ARROWS_MAX, Arrow, TRAFFIC_BUCKET_PX, Traffic, arrows, traffic};
+pub use arrows::Arrow;
+pub(crate) use arrows::{ARROWS_MAX, TRAFFIC_BUCKET_PX, Traffic, arrows, traffic};
 #[doc(hidden)]
 pub use badge::VerdictBadge;
-pub use caption::{
-    Caption, CaptionKind, CaptionMode, caption, is_describable, record_caption, stuck_caption,
-    violation_caption,
-};
+pub use caption::{Caption, CaptionKind, CaptionMode, caption, record_caption, stuck_caption};
+pub(crate) use caption::{is_describable, violation_caption};
 pub(crate) use caption::{has_caption, missed_deadline_caption};
 pub use checks::{CheckStatus, StatusStyle, lagging_nodes, property_result_time};
 #[doc(hidden)]
@@ -69,9 +68,8 @@ pub use current_round::CurrentRound;
 pub(crate) use current_round::register_round_describer;
 pub use fault_bars::{FaultBarRect, TimelineFaultBar, fault_windows};
 pub(crate) use flights::message_hue;
-pub use flights::{
-    Curve, DEFAULT_FLIGHT_SECONDS, MessageColour, flight_progress, message_colour, reply_label,
-};
+pub use flights::MessageColour;
+pub(crate) use flights::{Curve, DEFAULT_FLIGHT_SECONDS, flight_progress, message_colour, reply_label};
 pub use gist::ComparableSummary;
 pub use history::{DecisionMarker, LaneHistory, LaneSegment, LaneState};
 pub use hue::{HUES, hue};
@@ -79,16 +77,15 @@ pub use lanes::{Lanes, Tick};
 pub use leader_bars::{LeaderBar, leader_bars, visible_leader_bars};
 pub use levels::{LevelChart, LevelLine};
 pub use linearization::{LinearizationFinder, PartialLinearization};
-pub use memory::{LinearizationRef, MemoryCell, MemoryOp, memory_cells, memory_cells_with_literals};
-pub use operations::{
-    BARS_MAX, ClientLane, LinearizationPoints, OperationBar, OperationLanes, OperationState, operation_lanes,
-    operation_lanes_with_literals, operations_window,
-};
+pub use memory::{LinearizationRef, MemoryCell, MemoryOp, memory_cells_with_literals};
+pub(crate) use memory::memory_cells;
+pub use operations::{ClientLane, LinearizationPoints, OperationBar, OperationLanes, OperationState, operation_lanes_with_literals, operations_window};
+pub(crate) use operations::{BARS_MAX, operation_lanes};
 #[doc(hidden)]
 pub use scene::actors::node_details;
 #[doc(hidden)]
 pub use scene::count::{VotesBarState, weights_matter};
 pub use stored_data::{StoredItem, StoredItemGroup, StoredItemRow, StoredVersion, stored_data_table};
-pub use tally::QuorumTally;
+pub(crate) use tally::QuorumTally;
 pub use terms::annotate_terms;
 pub use trace_query::TraceQuery;

@@ -5,7 +5,7 @@ use crate::model::{Arg, Fact, Lang, NodeId, Spec, Text, Time, join_with_and, sai
 use crate::quorum::Rule;
 use crate::sim::{Fault, Health, InFlightMessage, MessageName, MessageSelector, NodeFrame};
 
-pub use crate::wording::senders_and_receivers;
+pub(crate) use crate::wording::senders_and_receivers;
 
 /// The label for a crashed node.
 pub const CRASHED: Text = text!("crashed");
@@ -79,7 +79,7 @@ pub fn message_id(spec: &Spec, message: MessageSelector, lang: Lang) -> String {
 
 /// A message in flight: `RequestVote from S3 to S1, term 3`.
 #[must_use]
-pub fn message(spec: &Spec, flight: &InFlightMessage, lang: Lang) -> String {
+fn message(spec: &Spec, flight: &InFlightMessage, lang: Lang) -> String {
     let (word, epoch) = (message_type_name(spec, &flight.brief), epoch(spec, flight.brief.args[0], lang));
     let InFlightMessage { from, to, .. } = flight;
     said!(lang, "{word} from {from} to {to}, {epoch}", word, from, to, epoch)
@@ -87,7 +87,7 @@ pub fn message(spec: &Spec, flight: &InFlightMessage, lang: Lang) -> String {
 
 /// A list of nodes: `S1, S4 and S5`.
 #[must_use]
-pub fn nodes(set: impl IntoIterator<Item = NodeId>, lang: Lang) -> String {
+pub(crate) fn nodes(set: impl IntoIterator<Item = NodeId>, lang: Lang) -> String {
     join_with_and(&set.into_iter().map(|node| node.to_string()).collect::<Vec<_>>(), lang)
 }
 
@@ -102,7 +102,7 @@ pub(crate) fn nodes_or_count(list: &[NodeId], lang: Lang) -> String {
 /// Describes which nodes formed a quorum and, unless `is_count_stated`, how many votes were needed. If any weight
 /// differs from 1, each node is followed by its weight.
 #[must_use]
-pub fn quorum(tally: &QuorumTally, is_count_stated: bool, lang: Lang) -> String {
+pub(crate) fn quorum(tally: &QuorumTally, is_count_stated: bool, lang: Lang) -> String {
     let name = |&(node, share): &(NodeId, u32)| match tally.is_weighted {
         true => said!(lang, "{node} ({share})", node, share),
         false => node.to_string(),
@@ -138,7 +138,7 @@ pub fn quorum(tally: &QuorumTally, is_count_stated: bool, lang: Lang) -> String 
 
 /// The weights of a rule, in the order of the nodes: `3 2 1 1 1`.
 #[must_use]
-pub fn weights(rule: &Rule) -> String {
+pub(crate) fn weights(rule: &Rule) -> String {
     rule.weights().iter().map(u8::to_string).collect::<Vec<_>>().join(" ")
 }
 

@@ -6,7 +6,7 @@ use std::cmp::Reverse;
 use std::collections::BinaryHeap;
 
 /// The maximum number of operation bars to draw.
-pub const BARS_MAX: usize = 240;
+pub(crate) const BARS_MAX: usize = 240;
 /// The number of bars of the busiest client that fit into the initial window.
 const BARS_PER_WINDOW: u64 = 7;
 /// The preferred position of the playhead, as a fraction of the window's width. It differs near the start and end
@@ -151,7 +151,7 @@ impl RowAllocator {
 
 /// The operations that overlap a window, in their state at the moment `now`.
 #[must_use]
-pub fn operation_lanes(
+pub(crate) fn operation_lanes(
     operations: &[Operation],
     window: (Time, Time),
     now: Time,

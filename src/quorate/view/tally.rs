@@ -6,7 +6,7 @@ use crate::sim::{Frame, Health, InFlightMessage, NodeFrame};
 
 /// A node's progress towards a quorum.
 #[derive(Clone, Debug, PartialEq)]
-pub struct QuorumTally {
+pub(crate) struct QuorumTally {
     /// The node that is collecting the votes.
     pub gatherer: NodeId,
     /// The phase that needs the quorum.
@@ -42,7 +42,7 @@ pub struct QuorumTally {
 impl QuorumTally {
     /// Returns a node's tally in a frame, or `None` if it is not collecting votes.
     #[must_use]
-    pub fn of(frame: &Frame, node: &NodeFrame, rule: &Rule, spec: &Spec) -> Option<Self> {
+    pub(crate) fn of(frame: &Frame, node: &NodeFrame, rule: &Rule, spec: &Spec) -> Option<Self> {
         let answers: Vec<&InFlightMessage> =
             in_flight_votes(frame).filter(|flight| flight.to == node.id).collect();
         Self::from_in_flight_votes(&answers, frame, node, rule, spec)
@@ -50,7 +50,7 @@ impl QuorumTally {
 
     /// Returns the tally of every node, scanning the in-flight messages only once.
     #[must_use]
-    pub fn each(frame: &Frame, rule: &Rule, spec: &Spec) -> Vec<Option<Self>> {
+    pub(crate) fn each(frame: &Frame, rule: &Rule, spec: &Spec) -> Vec<Option<Self>> {
         let mut by_node = vec![Vec::new(); frame.nodes.len()];
         for flight in in_flight_votes(frame) {
             by_node[flight.to.index()].push(flight);
@@ -146,14 +146,14 @@ impl QuorumTally {
 
     /// Returns whether the votes received form a quorum, under both rules if the weights are changing.
     #[must_use]
-    pub fn is_won(&self) -> bool {
+    pub(crate) fn is_won(&self) -> bool {
         self.weight >= self.threshold && self.next.as_ref().is_none_or(|next| next.is_won())
     }
 
     /// The voters whose yes votes in flight will complete the quorum, in the order of arrival; empty if they
     /// are too few.
     #[must_use]
-    pub fn deciding_voters(&self, rule: &Rule) -> &[NodeId] {
+    pub(crate) fn deciding_voters(&self, rule: &Rule) -> &[NodeId] {
         // The deciding vote is hard to single out while two rules apply at once.
         if self.next.is_some() {
             return &[];

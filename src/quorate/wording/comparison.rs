@@ -45,7 +45,7 @@ pub(crate) fn describe_difference(difference: &Difference, [first, second]: [&st
 impl RunComparison {
     /// Describes the most important difference between the runs.
     #[must_use]
-    pub fn headline(&self, lang: Lang) -> String {
+    pub(crate) fn headline(&self, lang: Lang) -> String {
         let Some(first) = self.differences().next() else { return SAME_OUTCOME.get(lang).to_owned() };
         let is_slight = is_equivalent(&first.original, &first.edited)
             && (first_tries(&self.original) == 0) == (first_tries(&self.edited) == 0)

@@ -197,7 +197,7 @@ impl RunFact {
 
     /// Describes the fact's [kind](Self::kind), without counts or names.
     #[must_use]
-    pub fn label(&self, lang: Lang) -> String {
+    pub(crate) fn label(&self, lang: Lang) -> String {
         if let Self::Point(point, true) = self {
             return milestone(point, lang);
         }

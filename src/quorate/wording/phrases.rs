@@ -99,7 +99,7 @@ pub(super) fn affected_receivers(from: NodeSet, to: NodeSet) -> NodeSet {
 /// Formats senders and receivers for use in a sentence, such as `S1` and `S3, S4 and S5`. A set of more than six
 /// nodes is shown as a count.
 #[must_use]
-pub fn senders_and_receivers(from: NodeSet, to: NodeSet, lang: Lang) -> (String, String) {
+pub(crate) fn senders_and_receivers(from: NodeSet, to: NodeSet, lang: Lang) -> (String, String) {
     let who = |set: NodeSet| {
         if set.len() <= ENDPOINTS_MAX {
             join_with_and(&Vec::from_iter(set.iter().map(|node| node.to_string())), lang)

@@ -6,7 +6,7 @@ use crate::verdict::{Finding, RunSummary};
 
 /// Returns the most serious failure of a run as a clause, or `None` if its verdict is fine.
 #[must_use]
-pub fn failure(run: &RunSummary, lang: Lang) -> Option<String> {
+pub(crate) fn failure(run: &RunSummary, lang: Lang) -> Option<String> {
     let mut facts = facts(run, Time(0)).into_iter().map(|(fact, _)| fact);
     Some(facts.find(|fact| fact.is_alarming() || *fact == RunFact::Undecided(true))?.clause(lang))
 }

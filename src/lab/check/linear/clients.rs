@@ -167,7 +167,7 @@ impl ClientHistoryChecker {
 
     /// Creates a checker with no work limit, however many operations overlap. Use this only for short histories.
     #[must_use]
-    pub fn thorough(model: Model) -> Self {
+    pub(crate) fn thorough(model: Model) -> Self {
         Self {
             checker: Lineariser::with(Object::new(model), u64::MAX),
             operations: Vec::with_capacity(super::INITIAL_OPERATIONS_CAPACITY),
@@ -281,7 +281,7 @@ impl ClientHistoryChecker {
 }
 
 /// A consistency check that the monitor applies to client requests and replies during a run.
-pub trait ConsistencyChecker {
+pub(crate) trait ConsistencyChecker {
     /// Records that a client makes a request.
     fn called(&mut self, at: Time, command: &Command) -> OnlineVerdict;
 

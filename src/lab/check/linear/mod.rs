@@ -50,12 +50,12 @@ mod violation_hint;
 mod whole;
 mod zones;
 
-pub use clients::{
-    ClientHistoryChecker, ConsistencyChecker, IncrementalHistoryCheck, calls_from_history, events,
-};
+pub use clients::{ClientHistoryChecker, IncrementalHistoryCheck, calls_from_history, events};
+pub(crate) use clients::ConsistencyChecker;
 pub use describe::{HistoryNames, describe_call};
 pub use object::{Model, Object, State};
-pub use online::{EFFORT_MAX, Lineariser, OnlineVerdict};
+pub use online::{Lineariser, OnlineVerdict};
+pub(crate) use online::EFFORT_MAX;
 #[doc(hidden)]
 pub use precheck::register_collection_checkers;
 pub use segments::InconclusiveRange;

@@ -18,7 +18,7 @@ pub struct Event {
 
 /// Returns the events of `operations` in chronological order. Each operation is given as its process, invocation
 /// time and return time. Simultaneous invocations keep their input order.
-pub fn ordered_events(operations: &[(u32, u64, Option<u64>)]) -> Vec<Event> {
+pub(crate) fn ordered_events(operations: &[(u32, u64, Option<u64>)]) -> Vec<Event> {
     let mut calls: Vec<u32> = (0..operations.len() as u32).collect();
     calls.sort_by_cached_key(|place| operations[*place as usize].1);
     let end = |place: u32| {

@@ -472,7 +472,7 @@ impl Object {
 
     /// Returns whether an operation with this response is read-only, wherever it is linearized.
     #[must_use]
-    pub fn is_read_only(&self, operation: ObjectOperation, response: ObjectResponse) -> bool {
+    pub(crate) fn is_read_only(&self, operation: ObjectOperation, response: ObjectResponse) -> bool {
         match (operation, response) {
             (ObjectOperation::Read | ObjectOperation::Has(_), _)
             | (_, ObjectResponse::Differs | ObjectResponse::Late | ObjectResponse::Names(_)) => true,
@@ -501,7 +501,7 @@ impl Object {
     /// Returns whether the response that a process received is consistent with `answer`, the response that the
     /// model gives.
     #[must_use]
-    pub fn agrees(
+    pub(crate) fn agrees(
         &self,
         operation: ObjectOperation,
         response: ObjectResponse,

@@ -119,7 +119,7 @@ pub struct Lineariser {
 
 /// The default limit on the linearizability checker's work for one response, measured as the total size of the
 /// search states copied. This takes a few milliseconds at most.
-pub const EFFORT_MAX: u64 = 1 << 13;
+pub(crate) const EFFORT_MAX: u64 = 1 << 13;
 
 /// An inconclusive check is only restarted if at most this many operations are pending.
 const RESTART_PENDING_OPS_MAX: usize = 8;
@@ -366,13 +366,13 @@ impl Lineariser {
 
     /// Returns the shared object, such as a register, that the history is checked against.
     #[must_use]
-    pub const fn object(&self) -> &Object {
+    pub(crate) const fn object(&self) -> &Object {
         &self.object
     }
 
     /// All operations, in the order of their calls.
     #[must_use]
-    pub fn calls(&self) -> &[Call] {
+    pub(crate) fn calls(&self) -> &[Call] {
         &self.calls
     }
 

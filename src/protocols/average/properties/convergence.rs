@@ -8,7 +8,7 @@ use crate::sim::{Nodes, ObservedStep};
 /// and stay there. They must also converge to the mean, unless a [lost message](crate::model::Mass::missed) or a
 /// lost disk may have changed it.
 #[derive(Clone, Debug)]
-pub struct ValuesConverge {
+pub(crate) struct ValuesConverge {
     /// The largest difference that counts as converged, in billionths.
     tolerance: i64,
     /// The mean of the initial values, in billionths.
@@ -39,7 +39,7 @@ static MEAN_AT_RISK_DESCRIPTION: PropertySpec = PropertySpec {
 impl ValuesConverge {
     /// Creates the check from the tolerance and the initial mean, both in billionths.
     #[must_use]
-    pub const fn new(tolerance: i64, initial_mean: i64) -> Self {
+    pub(crate) const fn new(tolerance: i64, initial_mean: i64) -> Self {
         Self {
             tolerance,
             initial_mean,
@@ -157,7 +157,7 @@ impl ValuesConverge {
 
 /// Detects that a node has missed a message, which may have changed the mean.
 #[derive(Clone, Copy, Debug, Default)]
-pub struct MeanAtRisk;
+pub(crate) struct MeanAtRisk;
 
 impl Sometimes for MeanAtRisk {
     fn word(&self) -> &'static PropertySpec {

@@ -9,7 +9,7 @@ use crate::sim::{Nodes, ObservedStep};
 ///
 /// A node's round is its [epoch](crate::model::Inspection::epoch).
 #[derive(Clone, Debug, Hash, Default)]
-pub struct MeanPreserved {
+pub(crate) struct MeanPreserved {
     /// For each node, its latest round number and its contribution to the cluster-wide sum and weight that
     /// averaging conserves.
     node_masses: Vec<Option<(u32, Mass)>>,
@@ -60,7 +60,7 @@ static DESCRIPTION: PropertySpec = PropertySpec {
 impl MeanPreserved {
     /// Creates the check, with no rounds observed.
     #[must_use]
-    pub fn new() -> Self {
+    pub(crate) fn new() -> Self {
         Self::default()
     }
 }
@@ -111,7 +111,7 @@ impl Property for MeanPreserved {
 
 /// Detects that the mean of all values differs from the initial mean.
 #[derive(Clone, Debug)]
-pub struct MeanMoved {
+pub(crate) struct MeanMoved {
     /// The initial mean, in billionths.
     initial_mean: i64,
     /// The largest difference that is ignored, in billionths.
@@ -130,7 +130,7 @@ static MEAN_MOVED_DESCRIPTION: PropertySpec = PropertySpec {
 impl MeanMoved {
     /// Creates the check from the tolerance and the initial mean, both in billionths.
     #[must_use]
-    pub const fn new(tolerance: i64, initial_mean: i64) -> Self {
+    pub(crate) const fn new(tolerance: i64, initial_mean: i64) -> Self {
         Self { initial_mean, tolerance, node_masses: Vec::new() }
     }
 }

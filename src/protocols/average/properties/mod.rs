@@ -5,5 +5,5 @@ mod convergence;
 mod levels;
 mod mean;
 
-pub use convergence::{MeanAtRisk, ValuesConverge};
-pub use mean::{MeanMoved, MeanPreserved};
+pub(crate) use convergence::{MeanAtRisk, ValuesConverge};
+pub(crate) use mean::{MeanMoved, MeanPreserved};

@@ -8,7 +8,7 @@ use std::collections::BTreeMap;
 /// Checks that each primary component shares a member with its predecessor in epoch order. The predecessor needs
 /// all its members to serve clients, so it stops once that member has moved on.
 #[derive(Clone, Debug, Hash, Default)]
-pub struct PrimaryChain {
+pub(crate) struct PrimaryChain {
     /// The members of every component that was formed.
     members_by_epoch: BTreeMap<u32, NodeSet>,
 }

@@ -9,14 +9,14 @@ use crate::sim::{Nodes, ObservedClientEvent, ObservedStep};
 
 /// Checks that, once faults stop, a primary component forms whose leader can reach all its members.
 #[derive(Clone, Debug)]
-pub struct PrimaryEventuallyForms {
+pub(crate) struct PrimaryEventuallyForms {
     electorate: Electorate,
     wait: WaitState,
 }
 
 /// Wraps [`TimelyReplies`] to explain missing replies in terms of dynamic voting.
 #[derive(Clone, Debug)]
-pub struct PrimaryTimelyReplies {
+pub(crate) struct PrimaryTimelyReplies {
     electorate: Electorate,
     timely_replies: TimelyReplies,
 }

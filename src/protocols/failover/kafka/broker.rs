@@ -36,7 +36,7 @@ struct PartitionLeader {
 }
 
 impl Broker {
-    pub fn boot(disk: Disk<KafkaDiskRecord>, ctx: &mut StepContext<'_>) -> Self {
+    pub(crate) fn boot(disk: Disk<KafkaDiskRecord>, ctx: &mut StepContext<'_>) -> Self {
         let (mut replica, metadata) = (Replica::boot(disk, ctx), PartitionMetadata::default());
         let KafkaDiskRecord { incarnation, had_clean_shutdown, .. } = replica.disk.record;
         replica.incarnation = replica.incarnation.max(incarnation + 1);
@@ -51,7 +51,7 @@ impl Broker {
         broker
     }
 
-    pub fn step(&mut self, ctx: &mut StepContext<'_>, input: Input<Kafka>) {
+    pub(crate) fn step(&mut self, ctx: &mut StepContext<'_>, input: Input<Kafka>) {
         match input {
             Input::Message { from, message } => self.on_message(ctx, from, message),
             Input::Timer(timer) => self.on_timer(ctx, timer),
@@ -60,7 +60,7 @@ impl Broker {
         self.advance_watermark(ctx);
     }
 
-    pub fn shut_down(&mut self, ctx: &mut StepContext<'_>) {
+    pub(crate) fn shut_down(&mut self, ctx: &mut StepContext<'_>) {
         self.replica.flush(ctx);
         // An incarnation that never registered must not mask an earlier unclean shutdown.
         let record = KafkaDiskRecord {
@@ -71,7 +71,7 @@ impl Broker {
         ctx.broadcast(ctx.config.controllers, ShutDown { epoch: self.metadata.epoch });
     }
 
-    pub fn write_path(&self, config: &Config<Set>) -> WritePath {
+    pub(crate) fn write_path(&self, config: &Config<Set>) -> WritePath {
         let path = WritePath { required_controllers: (config.controllers, 1), ..WritePath::STANDALONE };
         let Some(lead) = self.leader_state.as_ref().filter(|_| config.settings.acks == Acks::All) else {
             return path;
@@ -85,7 +85,7 @@ impl Broker {
     }
 
     /// Panics if the broker's role contradicts the metadata that it has received.
-    pub fn assert_invariants(&self, me: NodeId, config: &Config<Set>) {
+    pub(crate) fn assert_invariants(&self, me: NodeId, config: &Config<Set>) {
         self.replica.assert_invariants(me, config);
         let leader = self.replica.primary().map(|_| me).or(self.replica.upstream());
         assert!(leader == self.metadata.leader(), "disagrees with its metadata about the leader");

@@ -66,7 +66,7 @@ impl PartitionMetadata {
 }
 
 impl Controller {
-    pub fn boot(mut disk: Disk<KafkaDiskRecord>, ctx: &mut StepContext<'_>) -> Self {
+    pub(crate) fn boot(mut disk: Disk<KafkaDiskRecord>, ctx: &mut StepContext<'_>) -> Self {
         let brokers = ctx.config.servers;
         ctx.because(Shared::Start { last: Index(0) });
         if disk.record.partition.version == 0 {
@@ -89,11 +89,11 @@ impl Controller {
         Self { disk, last_heartbeat_at: vec![ctx.now; brokers.len()] }
     }
 
-    pub const fn partition(&self) -> &PartitionMetadata {
+    pub(crate) const fn partition(&self) -> &PartitionMetadata {
         &self.disk.record.partition
     }
 
-    pub fn on_timer(&mut self, ctx: &mut StepContext<'_>, timer: Timer) {
+    pub(crate) fn on_timer(&mut self, ctx: &mut StepContext<'_>, timer: Timer) {
         if timer != Timer::Session {
             return ctx.because(Shared::IgnoredTimer {});
         }
@@ -108,7 +108,7 @@ impl Controller {
         ctx.set_timer(Timer::Session, Span(session.0.saturating_sub(silence.0).max(1_000)));
     }
 
-    pub fn on_message(&mut self, ctx: &mut StepContext<'_>, from: NodeId, message: Message) {
+    pub(crate) fn on_message(&mut self, ctx: &mut StepContext<'_>, from: NodeId, message: Message) {
         let mut partition = self.partition().clone();
         match message {
             Message::Heartbeat(heartbeat) => self.on_heartbeat(ctx, from, &heartbeat),

@@ -43,7 +43,7 @@ type StepContext<'a> = model::StepContext<'a, Kafka>;
 
 /// The Kafka-specific durable state of a broker or the controller.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub struct KafkaDiskRecord {
+pub(crate) struct KafkaDiskRecord {
     /// A number that differs with each of a broker's starts, even if it has lost its disk.
     incarnation: u64,
     /// Whether a broker has stopped cleanly, and not started since.
@@ -54,7 +54,7 @@ pub struct KafkaDiskRecord {
 
 /// The controller's metadata for the partition.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub struct PartitionMetadata {
+pub(crate) struct PartitionMetadata {
     /// The metadata version, which increases with every change.
     version: u32,
     /// The leader epoch and the ID of the most recent leader.
@@ -106,7 +106,7 @@ impl Config<Set> {
 
 /// A Kafka node, which is either a broker or the controller.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Kafka(Node);
+pub(crate) struct Kafka(Node);
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 enum Node {

@@ -37,14 +37,14 @@ const RECONNECT_INTERVAL: Span = Span::ms(1_000);
 
 /// The durable state that a MySQL server stores in addition to its log.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
-pub struct MySqlDiskRecord {
+pub(crate) struct MySqlDiskRecord {
     /// Whether the server was promoted, in which case it does not use semi-synchronous replication.
     is_promoted: bool,
 }
 
 /// A MySQL server, which is either a source or a replica.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct MySql {
+pub(crate) struct MySql {
     replica: Replica<MySqlDiskRecord>,
     /// Whether the source has switched to asynchronous replication after timing out on its replicas. It switches
     /// back when they catch up.

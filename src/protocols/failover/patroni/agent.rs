@@ -32,7 +32,7 @@ pub(super) struct Member {
 }
 
 impl Member {
-    pub fn boot(disk: Disk<EtcdKeys>, ctx: &mut StepContext<'_>) -> Self {
+    pub(crate) fn boot(disk: Disk<EtcdKeys>, ctx: &mut StepContext<'_>) -> Self {
         let (replica, sync_replication) = (Replica::boot(disk, ctx), SyncReplication::default());
         let mut member = Self {
             replica,
@@ -60,7 +60,7 @@ impl Member {
     }
 
     /// Panics if the member's state contradicts the keys that it has read from the store.
-    pub fn assert_invariants(&self, me: NodeId, config: &Config<Set>) {
+    pub(crate) fn assert_invariants(&self, me: NodeId, config: &Config<Set>) {
         self.replica.assert_invariants(me, config);
         self.cached_etcd_keys().assert_invariants(config);
         assert!(self.is_sync_key_accurate(), "the database waits for a standby that the store does not name");
@@ -76,12 +76,12 @@ impl Member {
         );
     }
 
-    pub const fn cached_etcd_keys(&self) -> EtcdKeys {
+    pub(crate) const fn cached_etcd_keys(&self) -> EtcdKeys {
         self.replica.disk.record
     }
 
     /// Returns the length of the member's log in bytes.
-    pub fn wal_position(&self, config: &Config<Set>) -> u64 {
+    pub(crate) fn wal_position(&self, config: &Config<Set>) -> u64 {
         if config.all_settings().all(|set| set.bytes == config.settings.bytes) {
             return u64::from(self.replica.last_index().0) * u64::from(config.settings.bytes);
         }
@@ -90,7 +90,7 @@ impl Member {
     }
 
     /// Returns whether a primary without a lease has recently asked this member to keep following it.
-    pub fn is_in_failsafe(&self, now: LocalTime) -> bool {
+    pub(crate) fn is_in_failsafe(&self, now: LocalTime) -> bool {
         now < self.failsafe_until
     }
 
@@ -167,7 +167,7 @@ impl Member {
     }
 
     /// Renews the lease, and proposes `standbys` as the sync key if they are given.
-    pub fn renew_lease(&self, ctx: &mut StepContext<'_>, standbys: Option<NodeSet>) {
+    pub(crate) fn renew_lease(&self, ctx: &mut StepContext<'_>, standbys: Option<NodeSet>) {
         let EtcdKeys { epoch, revision, .. } = self.cached_etcd_keys();
         ctx.broadcast(
             ctx.config.controllers,
@@ -177,7 +177,7 @@ impl Member {
 
     /// Asks etcd for the leader lease, at most once per revision and iteration of Patroni's main loop. Each reply
     /// can trigger another request, so without this limit duplicated messages would multiply indefinitely.
-    pub fn request_lease(&mut self, ctx: &mut StepContext<'_>) {
+    pub(crate) fn request_lease(&mut self, ctx: &mut StepContext<'_>) {
         let EtcdKeys { epoch, revision, .. } = self.cached_etcd_keys();
         if self.lease_request_revision.replace(revision) == Some(revision) {
             return ctx.because(Why::AwaitLease {});
@@ -189,7 +189,7 @@ impl Member {
         );
     }
 
-    pub fn release_lease(&mut self, ctx: &mut StepContext<'_>) {
+    pub(crate) fn release_lease(&mut self, ctx: &mut StepContext<'_>) {
         self.replica.detach(ctx);
         ctx.broadcast(
             ctx.config.controllers,
@@ -198,7 +198,7 @@ impl Member {
     }
 
     /// Replaces the member's cached copy of the cluster state in etcd. `keys` must not be older than the cached copy.
-    pub fn adopt_keys(&mut self, ctx: &mut StepContext<'_>, keys: EtcdKeys) {
+    pub(crate) fn adopt_keys(&mut self, ctx: &mut StepContext<'_>, keys: EtcdKeys) {
         if keys.revision > self.cached_etcd_keys().revision {
             (self.sync_replication.proposed_sync_key, self.leader_race) = (None, None);
         }

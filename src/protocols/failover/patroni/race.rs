@@ -17,13 +17,13 @@ pub(super) struct LeaderRace {
 
 impl Member {
     /// Returns whether the member lags the leader's published position by more than `maximum_lag_on_failover`.
-    pub fn is_far_behind(&self, config: &Config<Set>) -> bool {
+    pub(crate) fn is_far_behind(&self, config: &Config<Set>) -> bool {
         self.cached_etcd_keys().leader_wal_position.saturating_sub(self.wal_position(config))
             > config.settings.max_lag.into()
     }
 
     /// Stops replicating and, if this member may be promoted, starts comparing WAL positions.
-    pub fn begin_race(&mut self, ctx: &mut StepContext<'_>) {
+    pub(crate) fn begin_race(&mut self, ctx: &mut StepContext<'_>) {
         let (keys, set, me) = (self.cached_etcd_keys(), &ctx.config.settings, ctx.me);
         self.replica.detach(ctx);
         let rivals = keys.lease_contenders(ctx.config);
@@ -45,7 +45,7 @@ impl Member {
 
     /// Asks members for their WAL positions, unless replies are already pending. The leader uses this to check an
     /// operator's failover candidate.
-    pub fn probe_positions(&mut self, ctx: &mut StepContext<'_>, probed_members: NodeSet) {
+    pub(crate) fn probe_positions(&mut self, ctx: &mut StepContext<'_>, probed_members: NodeSet) {
         if self.leader_race.is_none() && !probed_members.is_empty() {
             let set = &ctx.config.settings;
             ctx.because(Why::ComparePositions {});
@@ -57,7 +57,7 @@ impl Member {
 
     /// Reports this member's WAL position. A standby stops replicating first, so that it acknowledges nothing
     /// beyond that position.
-    pub fn on_probe(&mut self, ctx: &mut StepContext<'_>, from: NodeId, probe: &Probe) {
+    pub(crate) fn on_probe(&mut self, ctx: &mut StepContext<'_>, from: NodeId, probe: &Probe) {
         let EtcdKeys { epoch, revision, .. } = probe.keys;
         if revision < self.cached_etcd_keys().revision || self.is_in_failsafe(ctx.now) {
             return ctx.because(Shared::Late { from });
@@ -71,7 +71,7 @@ impl Member {
         ctx.send(from, Status { epoch, revision, position: self.wal_position(ctx.config), is_primary });
     }
 
-    pub fn on_status(&mut self, ctx: &mut StepContext<'_>, from: NodeId, status: Status) {
+    pub(crate) fn on_status(&mut self, ctx: &mut StepContext<'_>, from: NodeId, status: Status) {
         let is_current = status.revision == self.cached_etcd_keys().revision;
         let Some(race) = self.leader_race.as_mut().filter(|_| is_current) else {
             return ctx.because(Shared::Late { from });
@@ -84,7 +84,7 @@ impl Member {
         }
     }
 
-    pub fn finish_race(&mut self, ctx: &mut StepContext<'_>) {
+    pub(crate) fn finish_race(&mut self, ctx: &mut StepContext<'_>) {
         let Some(LeaderRace { mut answers, .. }) = self.leader_race.take() else { return };
         let (keys, mode, own) =
             (self.cached_etcd_keys(), ctx.config.settings.mode, self.wal_position(ctx.config));

@@ -15,7 +15,7 @@ pub(super) struct EtcdStore {
 }
 
 impl EtcdStore {
-    pub fn boot(mut disk: Disk<EtcdKeys>, ctx: &mut StepContext<'_>) -> Self {
+    pub(crate) fn boot(mut disk: Disk<EtcdKeys>, ctx: &mut StepContext<'_>) -> Self {
         ctx.because(Shared::Start { last: Index(0) });
         if disk.record.revision == 0 {
             ctx.persist(&mut disk, Write::Record(EtcdKeys::initial(ctx.config)));
@@ -26,18 +26,18 @@ impl EtcdStore {
         Self { disk, last_heard_at: vec![ctx.now; ctx.config.servers.len()] }
     }
 
-    pub const fn keys(&self) -> EtcdKeys {
+    pub(crate) const fn keys(&self) -> EtcdKeys {
         self.disk.record
     }
 
-    pub fn on_timer(&mut self, ctx: &mut StepContext<'_>, timer: Timer) {
+    pub(crate) fn on_timer(&mut self, ctx: &mut StepContext<'_>, timer: Timer) {
         match self.keys().leader().filter(|_| timer == Timer::Lease) {
             Some(leader) => self.end_lease(ctx, leader, self.keys().leader_wal_position),
             None => ctx.because(Shared::IgnoredTimer {}),
         }
     }
 
-    pub fn on_message(&mut self, ctx: &mut StepContext<'_>, from: NodeId, message: Message) {
+    pub(crate) fn on_message(&mut self, ctx: &mut StepContext<'_>, from: NodeId, message: Message) {
         let keys = self.keys();
         let leads = keys.leader() == Some(from);
         self.last_heard_at[from.index()] = ctx.now;

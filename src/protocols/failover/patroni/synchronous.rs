@@ -25,7 +25,7 @@ pub(super) struct SyncReplication {
 
 impl SyncReplication {
     /// Returns the standbys that can confirm a write, and whether writes must wait for one of them.
-    pub fn standbys_to_wait_for(&self, config: &Config<Set>) -> (NodeSet, bool) {
+    pub(crate) fn standbys_to_wait_for(&self, config: &Config<Set>) -> (NodeSet, bool) {
         match self.standby_names.is_empty() {
             true => (config.servers, config.settings.strict && config.settings.mode != Mode::Off),
             false => (self.standby_names, true),
@@ -36,13 +36,13 @@ impl SyncReplication {
 impl Member {
     /// Returns whether any write acknowledged now would be on a standby in the sync key. This is trivially true if
     /// the key is empty.
-    pub fn is_sync_key_accurate(&self) -> bool {
+    pub(crate) fn is_sync_key_accurate(&self) -> bool {
         let (key, names) = (self.cached_etcd_keys().sync_standbys, self.sync_replication.standby_names);
         self.replica.primary().is_none() || key.is_empty() || !names.is_empty() && names.minus(key).is_empty()
     }
 
     /// Moves `synchronous_standby_names` and the sync key one step closer to the standbys that are currently streaming.
-    pub fn adjust_standbys(&mut self, ctx: &mut StepContext<'_>) {
+    pub(crate) fn adjust_standbys(&mut self, ctx: &mut StepContext<'_>) {
         let (set, keys) = (&ctx.config.settings, self.cached_etcd_keys());
         let SyncReplication { standby_names, names_changed_at_index, proposed_sync_key } =
             self.sync_replication;

@@ -43,7 +43,7 @@ type StepContext<'a> = model::StepContext<'a, Redis>;
 
 /// The Redis-specific durable state. Servers use only `manual_promotion_epoch`, and sentinels use the other fields.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
-pub struct RedisDiskRecord {
+pub(crate) struct RedisDiskRecord {
     /// The latest epoch that the sentinel has seen.
     current_epoch: u32,
     /// The epoch and candidate of the sentinel's last vote.
@@ -56,7 +56,7 @@ pub struct RedisDiskRecord {
 
 /// A Redis node, which is either a server or a sentinel.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Redis(Node);
+pub(crate) struct Redis(Node);
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 enum Node {

@@ -57,7 +57,7 @@ enum FailoverStage {
 }
 
 impl Sentinel {
-    pub fn boot(mut disk: Disk<RedisDiskRecord>, ctx: &mut StepContext<'_>) -> Self {
+    pub(crate) fn boot(mut disk: Disk<RedisDiskRecord>, ctx: &mut StepContext<'_>) -> Self {
         ctx.because(Shared::Start { last: Index(0) });
         if disk.record.current_epoch == 0 {
             let first = RedisDiskRecord {
@@ -76,18 +76,18 @@ impl Sentinel {
     }
 
     /// Returns the server that this sentinel considers primary and the epoch of its promotion, packed into a ballot.
-    pub const fn primary_and_epoch(&self) -> Ballot {
+    pub(crate) const fn primary_and_epoch(&self) -> Ballot {
         self.disk.record.primary_and_epoch
     }
 
     /// Returns whether this sentinel considers the primary down.
-    pub const fn suspects_primary(&self) -> bool {
+    pub(crate) const fn suspects_primary(&self) -> bool {
         self.monitor.down_since.is_some()
     }
 
     /// Returns whether a replica cannot be promoted, because its priority is 0 or it was disconnected for too long
     /// before the primary went down.
-    pub fn is_ineligible_for_promotion(&self, replica: NodeId, config: &Config<Set>, now: LocalTime) -> bool {
+    pub(crate) fn is_ineligible_for_promotion(&self, replica: NodeId, config: &Config<Set>, now: LocalTime) -> bool {
         let tolerated =
             10 * config.settings.down_after.0 + self.monitor.down_since.map_or(0, |since| (now - since).0);
         config.priorities[replica.index()] == 0
@@ -95,7 +95,7 @@ impl Sentinel {
     }
 
     /// Panics if the sentinel's epochs or failover state are inconsistent.
-    pub fn assert_invariants(&self, me: NodeId, config: &Config<Set>) {
+    pub(crate) fn assert_invariants(&self, me: NodeId, config: &Config<Set>) {
         let RedisDiskRecord { current_epoch, vote, primary_and_epoch: primary, .. } = self.disk.record;
         assert!(vote.round().max(primary.round()) <= current_epoch, "knows an epoch after its current one");
         assert!(config.servers.contains(primary.node()), "monitors a node that is not a server");
@@ -114,7 +114,7 @@ impl Sentinel {
         }
     }
 
-    pub fn on_timer(&mut self, ctx: &mut StepContext<'_>, timer: Timer) {
+    pub(crate) fn on_timer(&mut self, ctx: &mut StepContext<'_>, timer: Timer) {
         if timer != Timer::Tick {
             return ctx.because(Shared::IgnoredTimer {});
         }
@@ -140,7 +140,7 @@ impl Sentinel {
         }
     }
 
-    pub fn on_message(&mut self, ctx: &mut StepContext<'_>, from: NodeId, message: Message) {
+    pub(crate) fn on_message(&mut self, ctx: &mut StepContext<'_>, from: NodeId, message: Message) {
         match message {
             Message::Info(info) => self.on_info(ctx, from, info),
             Message::Hello(hello) => self.on_hello(ctx, from, &hello),

@@ -10,7 +10,7 @@ mod overtaken;
 pub(super) use overtaken::StaleTokenHolder;
 
 /// The ID, name and statement of the [`TokensRise`] property.
-pub static TOKENS_RISE: PropertySpec = PropertySpec {
+static TOKENS_RISE: PropertySpec = PropertySpec {
     id: "tokens-rise",
     name: text!("Tokens always increase"),
     statement: text!("each time a lock is granted, its token is higher than all previous tokens"),
@@ -21,7 +21,7 @@ pub static TOKENS_RISE: PropertySpec = PropertySpec {
 /// A node may hear late of its grant, after another node has heard of a later one. So grants to different
 /// nodes count as out of order only if they have the same token.
 #[derive(Clone, Debug, Default, Hash)]
-pub struct TokensRise {
+pub(crate) struct TokensRise {
     /// The lock and token that each node holds.
     held_locks: BTreeMap<NodeId, (Key, u32)>,
     /// The node that was granted each lock with each token.
@@ -31,7 +31,7 @@ pub struct TokensRise {
 impl TokensRise {
     /// Creates the check, with no grants observed.
     #[must_use]
-    pub fn new() -> Self {
+    pub(crate) fn new() -> Self {
         Self::default()
     }
 }

@@ -9,7 +9,7 @@ use crate::sim::{Nodes, ObservedStep};
 ///
 /// The check stores the longest such log prefix. Copying it is cheap, because it shares memory with the leader's log.
 #[derive(Clone, Debug, Hash, Default)]
-pub struct AcknowledgedWritesSurvive {
+pub(crate) struct AcknowledgedWritesSurvive {
     acknowledged_prefix: Log,
     /// The committed writes whose replies are waiting for a node's stalled disk.
     stalled_writes: Vec<(NodeId, Index, Command)>,

@@ -7,7 +7,7 @@ use crate::sim::{Nodes, ObservedStep};
 /// Checks that, once faults stop, there is eventually exactly one leader and every running node's log is a prefix
 /// of the leader's log.
 #[derive(Clone, Debug)]
-pub struct LogsConverge {
+pub(crate) struct LogsConverge {
     requirements: ProgressRequirements,
     /// The time of the first simulation step after faults stopped.
     recovery_start: Option<Time>,
@@ -26,7 +26,7 @@ static DESCRIPTION: PropertySpec = PropertySpec {
 impl LogsConverge {
     /// Creates the check, which stays inactive until faults stop.
     #[must_use]
-    pub const fn new(requirements: ProgressRequirements) -> Self {
+    pub(crate) const fn new(requirements: ProgressRequirements) -> Self {
         Self { requirements, recovery_start: None, has_converged: false }
     }
 }

@@ -4,6 +4,6 @@ mod acknowledged_writes;
 mod logs_converge;
 mod one_primary;
 
-pub use acknowledged_writes::AcknowledgedWritesSurvive;
-pub use logs_converge::LogsConverge;
-pub use one_primary::OnePrimary;
+pub(crate) use acknowledged_writes::AcknowledgedWritesSurvive;
+pub(crate) use logs_converge::LogsConverge;
+pub(crate) use one_primary::OnePrimary;

@@ -7,7 +7,7 @@ use crate::sim::{Nodes, ObservedStep};
 /// Checks that no two running nodes act as leader at the same time, even in different epochs. Few protocols
 /// guarantee this. Quorum elections only ensure that the older leader cannot commit anything.
 #[derive(Clone, Copy, Debug, Hash, Default)]
-pub struct OnePrimary;
+pub(crate) struct OnePrimary;
 
 static DESCRIPTION: PropertySpec = PropertySpec {
     id: "one-primary",

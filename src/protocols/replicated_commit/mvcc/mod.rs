@@ -45,7 +45,7 @@ type StepContext<'a> = model::StepContext<'a, MvccNode>;
 /// A two-phase-commit-over-Raft node with optional MVCC. The protocol catalogue runs this wrapper rather than the
 /// plain node.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct MvccNode {
+pub(crate) struct MvccNode {
     inner: ReplicatedCommit,
     reads: SnapshotReadState,
     commit_wait_queue: CommitWaitQueue,

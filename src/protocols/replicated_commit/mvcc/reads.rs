@@ -34,7 +34,7 @@ struct ReadOnlyTransaction {
 
 /// A snapshot's position in a register's list of versions.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub struct SnapshotPosition {
+pub(crate) struct SnapshotPosition {
     pub timestamp: u32,
     /// The number of versions visible to the snapshot, or `None` while the read is waiting.
     pub visible_versions: Option<u32>,

@@ -48,7 +48,7 @@ flaws! {
 
 /// The options for a run with MVCC enabled.
 #[derive(Clone, Copy, Debug)]
-pub struct MvccOptions {
+pub(crate) struct MvccOptions {
     /// The bound on the error of every clock: ε in the paper.
     pub clock_error_bound: Span,
     pub flaws: Flaws,
@@ -56,27 +56,27 @@ pub struct MvccOptions {
 
 impl MvccOptions {
     /// Reads the options from the settings, or returns `None` if MVCC is disabled.
-    pub fn from_settings(settings: &Settings) -> Option<Self> {
+    pub(crate) fn from_settings(settings: &Settings) -> Option<Self> {
         let (set, flaws) = (MvccSettings::of(settings), Flaws::of(settings));
         (set.versions || flaws != Flaws::default())
             .then_some(Self { clock_error_bound: Span::ms(set.clock_error.into()), flaws })
     }
 
     /// Returns `TT.now().latest`, an upper bound on true time, in ms.
-    pub fn latest_true_time_ms(self, now: LocalTime) -> u32 {
+    pub(crate) fn latest_true_time_ms(self, now: LocalTime) -> u32 {
         u32::try_from((now + self.clock_error_bound).0.div_ceil(1_000)).unwrap_or(u32::MAX)
     }
 
     /// Returns the earliest local time at which the timestamp `at` (in ms) has certainly passed, which is
     /// TrueTime's `TT.after(at)`.
-    pub fn commit_wait_end(self, at: u32) -> LocalTime {
+    pub(crate) fn commit_wait_end(self, at: u32) -> LocalTime {
         LocalTime(0) + Span::ms(u64::from(at) + 1) + self.clock_error_bound
     }
 }
 
 /// The messages between nodes.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub enum MvccMessage {
+pub(crate) enum MvccMessage {
     /// A two-phase commit or Raft message, with its transaction's prepare or commit timestamp (0 if there is
     /// none).
     Commit(base::Message, u32),

@@ -11,7 +11,7 @@ use std::collections::BTreeMap;
 
 /// A shard's multi-version store. Timestamps are in ms, and 0 means no timestamp.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub struct VersionStore {
+pub(crate) struct VersionStore {
     /// The versions of each register, the oldest first.
     pub version_chains: BTreeMap<Key, Vec<CommittedVersion>>,
     /// The transactions in doubt, with their prepare timestamps.
@@ -31,7 +31,7 @@ pub struct VersionStore {
 
 impl VersionStore {
     /// Updates the versions and timestamps for a committed command, after the state machine `shard` has applied it.
-    pub fn apply(&mut self, shard: &Shard, command: &Command) {
+    pub(crate) fn apply(&mut self, shard: &Shard, command: &Command) {
         let partition = shard.partition();
         if let Op::Clock { at } = command.op {
             (self.last_timestamp, self.highest_timestamp) = (at, self.highest_timestamp.max(at));
@@ -72,7 +72,7 @@ impl VersionStore {
     }
 
     /// The last version of a register at or before a timestamp.
-    pub fn read(&self, key: Key, at: u32) -> Option<CommittedVersion> {
+    pub(crate) fn read(&self, key: Key, at: u32) -> Option<CommittedVersion> {
         self.version_chains.get(&key)?.iter().rfind(|version| version.commit_timestamp_ms <= at).copied()
     }
 

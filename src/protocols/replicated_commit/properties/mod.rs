@@ -11,7 +11,7 @@ use crate::sim::{Nodes, ObservedStep};
 use std::hash::{Hash, Hasher};
 
 /// Checks a property for each group of nodes ([`Inspection::group`]) in isolation.
-pub struct PerGroupProperty {
+pub(crate) struct PerGroupProperty {
     property_template: Box<dyn Property>,
     groups: Vec<GroupCheck>,
     /// The cluster-wide quorum rule from which each group's quorum rule was derived, kept to detect changes.
@@ -27,7 +27,7 @@ struct GroupCheck {
 impl PerGroupProperty {
     /// Creates a check that runs a separate copy of `property` for each replication group.
     #[must_use]
-    pub fn new(property: impl Property + 'static) -> Self {
+    pub(crate) fn new(property: impl Property + 'static) -> Self {
         Self { property_template: Box::new(property), groups: Vec::new(), cluster_rule: None }
     }
 }

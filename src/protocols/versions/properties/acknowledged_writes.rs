@@ -16,7 +16,7 @@ use std::collections::{BTreeMap, BTreeSet};
 /// `version_id_from_slot`). Hints and the last versions of crashed nodes count as stored. With last-writer-wins, a
 /// discarded version counts as seen, so its loss is reported elsewhere and does not violate this property.
 #[derive(Clone, Debug, Default, Hash)]
-pub struct NoAcknowledgedWriteLost {
+pub(crate) struct NoAcknowledgedWriteLost {
     /// The acknowledged writes that no acknowledged later write replaces.
     tracked_writes: Vec<TrackedWrite>,
     changes: ChangedKeyTracker,
@@ -45,7 +45,7 @@ impl TrackedWrite {
 }
 
 /// The ID, name and statement of the "No acknowledged write is lost" property.
-pub static ACKNOWLEDGED_KEPT: PropertySpec = PropertySpec {
+pub(crate) static ACKNOWLEDGED_KEPT: PropertySpec = PropertySpec {
     id: "acknowledged-kept",
     name: text!("No acknowledged write is lost"),
     statement: text!(
@@ -57,7 +57,7 @@ pub static ACKNOWLEDGED_KEPT: PropertySpec = PropertySpec {
 impl NoAcknowledgedWriteLost {
     /// Creates the check with no acknowledged writes.
     #[must_use]
-    pub fn new() -> Self {
+    pub(crate) fn new() -> Self {
         Self::default()
     }
 

@@ -12,7 +12,7 @@ use std::collections::BTreeMap;
 
 /// Checks that every version, or a version that supersedes it, eventually arrives at all reachable replicas of its key.
 #[derive(Clone, Debug)]
-pub struct Converges {
+pub(crate) struct Converges {
     ring: Ring,
     /// The versions that some replica is still missing, oldest first.
     pending_versions: BTreeMap<u32, UnreplicatedVersion>,
@@ -44,7 +44,7 @@ static DESCRIPTION: PropertySpec = PropertySpec {
 impl Converges {
     /// Creates the check for keys that are placed by `ring`.
     #[must_use]
-    pub fn new(ring: Ring) -> Self {
+    pub(crate) fn new(ring: Ring) -> Self {
         Self {
             ring,
             pending_versions: BTreeMap::new(),
@@ -184,13 +184,13 @@ impl Eventually for Converges {
 /// A coverage check that detects when replicas that diverged during a partition are equal again. Its time shows how
 /// long convergence took.
 #[derive(Clone, Debug)]
-pub struct ReplicasReconverge {
+pub(crate) struct ReplicasReconverge {
     ring: Ring,
     has_diverged: bool,
 }
 
 /// The ID, name and statement of the "Replicas agree again" check.
-pub static AGREE_AGAIN: PropertySpec = PropertySpec {
+pub(crate) static AGREE_AGAIN: PropertySpec = PropertySpec {
     id: "copies-agree-again",
     name: text!("Replicas agree again"),
     statement: text!("replicas that diverged while they could not reach each other become identical again"),
@@ -199,7 +199,7 @@ pub static AGREE_AGAIN: PropertySpec = PropertySpec {
 impl ReplicasReconverge {
     /// Creates the check for keys that are placed by `ring`.
     #[must_use]
-    pub const fn new(ring: Ring) -> Self {
+    pub(crate) const fn new(ring: Ring) -> Self {
         Self { ring, has_diverged: false }
     }
 

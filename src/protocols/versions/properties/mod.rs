@@ -8,7 +8,7 @@ mod mock_nodes;
 mod points;
 mod vectors_grow;
 
-pub use acknowledged_writes::{ACKNOWLEDGED_KEPT, NoAcknowledgedWriteLost};
-pub use converges::{AGREE_AGAIN, Converges, ReplicasReconverge};
-pub use points::{FALLBACK_STORES_HINT, WRITE_OVERRULED, WRITES_CONFLICT};
-pub use vectors_grow::{VECTORS_GROW, VectorsGrow};
+pub(crate) use acknowledged_writes::{ACKNOWLEDGED_KEPT, NoAcknowledgedWriteLost};
+pub(crate) use converges::{AGREE_AGAIN, Converges, ReplicasReconverge};
+pub(crate) use points::{FALLBACK_STORES_HINT, WRITE_OVERRULED, WRITES_CONFLICT};
+pub(crate) use vectors_grow::{VECTORS_GROW, VectorsGrow};

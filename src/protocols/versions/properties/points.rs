@@ -4,7 +4,7 @@ use crate::check::CoveragePoint;
 use crate::model::PropertySpec;
 
 /// A node keeps two concurrent versions of a key.
-pub const WRITES_CONFLICT: CoveragePoint = CoveragePoint::new(
+pub(crate) const WRITES_CONFLICT: CoveragePoint = CoveragePoint::new(
     &PropertySpec {
         id: "writes-conflict",
         name: text!("A node holds conflicting writes"),
@@ -14,7 +14,7 @@ pub const WRITES_CONFLICT: CoveragePoint = CoveragePoint::new(
 );
 
 /// A node has dropped a version in favour of a concurrent one with a later clock time.
-pub const WRITE_OVERRULED: CoveragePoint = CoveragePoint::new(
+pub(crate) const WRITE_OVERRULED: CoveragePoint = CoveragePoint::new(
     &PropertySpec {
         id: "write-overruled",
         name: text!("The later timestamp wins"),
@@ -24,7 +24,7 @@ pub const WRITE_OVERRULED: CoveragePoint = CoveragePoint::new(
 );
 
 /// A fallback node stores a hint for another replica.
-pub const FALLBACK_STORES_HINT: CoveragePoint = CoveragePoint::new(
+pub(crate) const FALLBACK_STORES_HINT: CoveragePoint = CoveragePoint::new(
     &PropertySpec {
         id: "stands-in",
         name: text!("A fallback stores a hint"),

@@ -11,13 +11,13 @@ use std::collections::BTreeMap;
 /// A node's vector for a key covers all versions of the key that the node stores, and all writes that their writers
 /// had seen.
 #[derive(Clone, Debug, Default, Hash)]
-pub struct VectorsGrow {
+pub(crate) struct VectorsGrow {
     changes: ChangedKeyTracker,
     vectors: BTreeMap<(NodeId, Key), VersionVector>,
 }
 
 /// The ID, name and statement of the "Version vectors only grow" property.
-pub static VECTORS_GROW: PropertySpec = PropertySpec {
+pub(crate) static VECTORS_GROW: PropertySpec = PropertySpec {
     id: "vectors-grow",
     name: text!("Version vectors only grow"),
     statement: text!("a node's version vector for a key never goes backwards"),
@@ -26,7 +26,7 @@ pub static VECTORS_GROW: PropertySpec = PropertySpec {
 impl VectorsGrow {
     /// Creates the check with no observed versions.
     #[must_use]
-    pub fn new() -> Self {
+    pub(crate) fn new() -> Self {
         Self::default()
     }
 }

@@ -9,7 +9,7 @@ use crate::sim::{Nodes, ObservedStep};
 /// A vote counts once it is on the voter's disk as the last [accepted](crate::model::Durable::accepted) command.
 /// Motions map to slots as in [`super::DecisionsHaveEnoughVotes`].
 #[derive(Clone, Debug)]
-pub struct VotersLearnOutcome {
+pub(crate) struct VotersLearnOutcome {
     requirements: ProgressRequirements,
     /// The voters that wait for an outcome, each with its motion and the time of the vote,
     /// the oldest vote first.
@@ -27,7 +27,7 @@ static DESCRIPTION: PropertySpec = PropertySpec {
 impl VotersLearnOutcome {
     /// Creates the check with no recorded votes.
     #[must_use]
-    pub const fn new(requirements: ProgressRequirements) -> Self {
+    pub(crate) const fn new(requirements: ProgressRequirements) -> Self {
         Self { requirements, waiting_voters: Vec::new(), last_voted_motion: Vec::new() }
     }
 }

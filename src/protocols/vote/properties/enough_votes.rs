@@ -14,7 +14,7 @@ use std::collections::BTreeMap;
 /// A decision's slot identifies its motion as (round − 1) · nodes + coordinator index, and a no-op in that slot
 /// means that it was rejected.
 #[derive(Clone, Debug, Hash)]
-pub struct DecisionsHaveEnoughVotes {
+pub(crate) struct DecisionsHaveEnoughVotes {
     phase: Phase,
     votes: BTreeMap<Ballot, Votes>,
     /// Every quorum rule (weights and thresholds) that has been in effect during the run, oldest first.
@@ -45,7 +45,7 @@ static DESCRIPTION: PropertySpec = PropertySpec {
 impl DecisionsHaveEnoughVotes {
     /// Creates the check for the quorum of `phase`, which is an index into the protocol's phases.
     #[must_use]
-    pub const fn new(phase: Phase) -> Self {
+    pub(crate) const fn new(phase: Phase) -> Self {
         Self { phase, votes: BTreeMap::new(), rule_history: Vec::new(), decided: BTreeMap::new() }
     }
 }

@@ -4,6 +4,6 @@ mod doubt;
 mod enough_votes;
 mod points;
 
-pub use doubt::VotersLearnOutcome;
-pub use enough_votes::DecisionsHaveEnoughVotes;
-pub use points::{CARRIED, REJECTED};
+pub(crate) use doubt::VotersLearnOutcome;
+pub(crate) use enough_votes::DecisionsHaveEnoughVotes;
+pub(crate) use points::{CARRIED, REJECTED};

@@ -4,7 +4,7 @@ use crate::check::CoveragePoint;
 use crate::model::PropertySpec;
 
 /// Reached when a motion passes.
-pub const CARRIED: CoveragePoint = CoveragePoint::new(
+pub(crate) const CARRIED: CoveragePoint = CoveragePoint::new(
     &PropertySpec {
         id: "motion-carried",
         name: text!("A motion passes"),
@@ -14,7 +14,7 @@ pub const CARRIED: CoveragePoint = CoveragePoint::new(
 );
 
 /// Reached when a motion is rejected, which decides a no-op in its slot.
-pub const REJECTED: CoveragePoint = CoveragePoint::new(
+pub(crate) const REJECTED: CoveragePoint = CoveragePoint::new(
     &PropertySpec {
         id: "motion-rejected",
         name: text!("A motion is rejected"),

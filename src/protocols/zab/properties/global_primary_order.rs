@@ -6,7 +6,7 @@ use crate::model::{Arg, NodeSet, PropertySpec, Witness};
 use crate::sim::{Nodes, ObservedStep};
 
 /// The ID, name and statement of this property (Zab, §III-A).
-pub static GLOBAL_PRIMARY_ORDER: PropertySpec = PropertySpec {
+pub(crate) static GLOBAL_PRIMARY_ORDER: PropertySpec = PropertySpec {
     id: "global-primary-order",
     name: text!("Global Primary Order"),
     statement: text!(
@@ -16,14 +16,14 @@ pub static GLOBAL_PRIMARY_ORDER: PropertySpec = PropertySpec {
 
 /// Every node delivers transactions in the order of their epochs.
 #[derive(Clone, Debug, Hash, Default)]
-pub struct GlobalPrimaryOrder {
+pub(crate) struct GlobalPrimaryOrder {
     last_delivered_epochs: Vec<u32>,
 }
 
 impl GlobalPrimaryOrder {
     /// Creates the check with no recorded deliveries.
     #[must_use]
-    pub fn new() -> Self {
+    pub(crate) fn new() -> Self {
         Self::default()
     }
 }

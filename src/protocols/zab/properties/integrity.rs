@@ -6,7 +6,7 @@ use crate::model::{Arg, NodeSet, PropertySpec, Witness};
 use crate::sim::{Nodes, ObservedStep};
 
 /// The ID, name and statement of this property (Zab, §III-A).
-pub static INTEGRITY: PropertySpec = PropertySpec {
+pub(crate) static INTEGRITY: PropertySpec = PropertySpec {
     id: "integrity",
     name: text!("Integrity"),
     statement: text!("a server delivers a transaction only if a primary broadcast it in that epoch"),
@@ -14,14 +14,14 @@ pub static INTEGRITY: PropertySpec = PropertySpec {
 
 /// Every transaction that a node delivers was broadcast by a primary of its epoch.
 #[derive(Clone, Debug, Hash, Default)]
-pub struct Integrity {
+pub(crate) struct Integrity {
     broadcasts: Broadcasts,
 }
 
 impl Integrity {
     /// Creates the check with no recorded broadcasts.
     #[must_use]
-    pub fn new() -> Self {
+    pub(crate) fn new() -> Self {
         Self::default()
     }
 }

@@ -7,7 +7,7 @@ use crate::model::{Arg, Index, NodeSet, PropertySpec, Witness};
 use crate::sim::{Nodes, ObservedStep};
 
 /// The ID, name and statement of this property (Zab, §III-A).
-pub static LOCAL_PRIMARY_ORDER: PropertySpec = PropertySpec {
+pub(crate) static LOCAL_PRIMARY_ORDER: PropertySpec = PropertySpec {
     id: "local-primary-order",
     name: text!("Local Primary Order"),
     statement: text!(
@@ -18,7 +18,7 @@ pub static LOCAL_PRIMARY_ORDER: PropertySpec = PropertySpec {
 
 /// A node that delivers a transaction has delivered all earlier ones of the same primary and epoch, in order.
 #[derive(Clone, Debug, Hash, Default)]
-pub struct LocalPrimaryOrder {
+pub(crate) struct LocalPrimaryOrder {
     broadcasts: Broadcasts,
     /// For each node, the last slot that it has delivered, the epoch of that transaction, and the number of
     /// transactions of this epoch delivered so far.
@@ -28,7 +28,7 @@ pub struct LocalPrimaryOrder {
 impl LocalPrimaryOrder {
     /// Creates the check with no recorded broadcasts.
     #[must_use]
-    pub fn new() -> Self {
+    pub(crate) fn new() -> Self {
         Self::default()
     }
 }

@@ -4,7 +4,7 @@ use crate::model::PropertySpec;
 
 /// The ID, name and statement of [`Agreement`](crate::check::Agreement) for protocols that deliver a history
 /// (Agreement in Zab, §III-A, and PrefixConsistency in `Zab.tla`).
-pub static PREFIX_CONSISTENCY: PropertySpec = PropertySpec {
+pub(crate) static PREFIX_CONSISTENCY: PropertySpec = PropertySpec {
     id: "prefix-consistency",
     name: text!("Agreement"),
     statement: text!(
@@ -14,7 +14,7 @@ pub static PREFIX_CONSISTENCY: PropertySpec = PropertySpec {
 };
 
 /// The ID, name and statement of [`ElectionSafety`](crate::check::ElectionSafety) for Zab (Leadership1 in `Zab.tla`).
-pub static LEADERSHIP: PropertySpec = PropertySpec {
+pub(crate) static LEADERSHIP: PropertySpec = PropertySpec {
     id: "leadership",
     name: text!("Leadership"),
     statement: text!("each epoch has at most one leader"),

@@ -9,7 +9,7 @@ use std::collections::BTreeMap;
 use std::collections::btree_map::Entry;
 
 /// The ID, name and statement of this property (Zab, §III-A).
-pub static PRIMARY_INTEGRITY: PropertySpec = PropertySpec {
+pub(crate) static PRIMARY_INTEGRITY: PropertySpec = PropertySpec {
     id: "primary-integrity",
     name: text!("Primary Integrity"),
     statement: text!(
@@ -21,7 +21,7 @@ pub static PRIMARY_INTEGRITY: PropertySpec = PropertySpec {
 /// Before a primary first broadcasts, it has delivered all transactions of earlier epochs that
 /// any node ever delivers.
 #[derive(Clone, Debug, Hash)]
-pub struct PrimaryIntegrity {
+pub(crate) struct PrimaryIntegrity {
     discovery_phase: Phase,
     commit_phase: Phase,
     /// For each slot, the epoch of the transaction that was delivered there first, and the node that did so.
@@ -34,7 +34,7 @@ impl PrimaryIntegrity {
     /// Creates the check for a protocol that learns about earlier epochs in phase `discovery_phase` and commits in phase
     /// `commit_phase`.
     #[must_use]
-    pub const fn new(discovery_phase: Phase, commit_phase: Phase) -> Self {
+    pub(crate) const fn new(discovery_phase: Phase, commit_phase: Phase) -> Self {
         Self {
             discovery_phase,
             commit_phase,

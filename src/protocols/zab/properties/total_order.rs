@@ -7,7 +7,7 @@ use crate::sim::{Nodes, ObservedStep};
 use std::collections::BTreeMap;
 
 /// The ID, name and statement of this property (Zab, §III-A).
-pub static TOTAL_ORDER: PropertySpec = PropertySpec {
+pub(crate) static TOTAL_ORDER: PropertySpec = PropertySpec {
     id: "total-order",
     name: text!("Total Order"),
     statement: text!(
@@ -18,7 +18,7 @@ pub static TOTAL_ORDER: PropertySpec = PropertySpec {
 /// Checks that all nodes deliver the same sequence before any given transaction. Sequences are stored as
 /// fingerprints, so each transaction needs only a few machine words, regardless of the number of nodes.
 #[derive(Clone, Debug, Hash, Default)]
-pub struct TotalOrder {
+pub(crate) struct TotalOrder {
     /// The first delivery at each log index: the transaction's hash, the hash of all transactions delivered before
     /// it, and the delivering node.
     first_deliveries: Vec<Option<(u64, u64, NodeId)>>,
@@ -32,7 +32,7 @@ pub struct TotalOrder {
 impl TotalOrder {
     /// Creates the check with no recorded deliveries.
     #[must_use]
-    pub fn new() -> Self {
+    pub(crate) fn new() -> Self {
         Self::default()
     }
 

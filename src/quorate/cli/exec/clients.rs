@@ -55,7 +55,7 @@ pub(super) struct ClientPool {
 }
 
 impl ClientPool {
-    pub fn new(plan: &Plan, node_count: usize, mean_request_interval: Span) -> Self {
+    pub(crate) fn new(plan: &Plan, node_count: usize, mean_request_interval: Span) -> Self {
         let (mut clients, mut request_schedule, seed) = (Vec::new(), BinaryHeap::new(), plan.seed);
         for (index, own) in plan.clients.iter().enumerate() {
             let at_once = match own.pace {
@@ -86,27 +86,27 @@ impl ClientPool {
         }
     }
 
-    pub fn next_request_time(&self) -> Option<Time> {
+    pub(crate) fn next_request_time(&self) -> Option<Time> {
         self.request_schedule.peek().map(|Reverse((at, _))| self.next_request_allowed_at.max(*at))
     }
 
     /// Returns whether a client would send another request before the given time.
-    pub fn has_requests_before(&self, end: Time) -> bool {
+    pub(crate) fn has_requests_before(&self, end: Time) -> bool {
         self.next_request_time().is_some_and(|at| at < end) && !self.clients.iter().all(Client::is_finished)
     }
 
     /// Returns whether the Maelstrom client with index `lane` has ever sent a request with this `msg_id`.
-    pub fn has_sent(&self, lane: usize, msg_id: u64) -> bool {
+    pub(crate) fn has_sent(&self, lane: usize, msg_id: u64) -> bool {
         self.msg_ids.get(lane).is_some_and(|latest| (1..=*latest).contains(&msg_id))
     }
 
-    pub fn pending(&self) -> impl Iterator<Item = MaelstromRequest> {
+    pub(crate) fn pending(&self) -> impl Iterator<Item = MaelstromRequest> {
         self.pending_by_maelstrom_client.iter().flatten().copied()
     }
 
     /// Issues the next scheduled request. Returns `None` if its client has finished, or if every Maelstrom client
     /// name that it may use already has a request outstanding.
-    pub fn issue(&mut self, now: Time) -> Option<MaelstromRequest> {
+    pub(crate) fn issue(&mut self, now: Time) -> Option<MaelstromRequest> {
         let Reverse((_, index)) = self.request_schedule.pop()?;
         let spare = self.clients.len()..CLIENTS_MAX;
         let client = Some(&mut self.clients[index]).filter(|client| !client.is_finished())?;
@@ -152,7 +152,7 @@ impl ClientPool {
     }
 
     /// Completes a request and schedules the next. Returns `false` if the request had already completed.
-    pub fn complete(&mut self, request: MaelstromRequest, completion: &Completion, now: Time) -> bool {
+    pub(crate) fn complete(&mut self, request: MaelstromRequest, completion: &Completion, now: Time) -> bool {
         if self.pending_by_maelstrom_client[request.maelstrom_client_index]
             .take_if(|open| open.msg_id == request.msg_id)
             .is_none()

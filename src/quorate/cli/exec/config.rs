@@ -31,7 +31,7 @@ pub(super) struct Concurrency {
 }
 
 impl Concurrency {
-    pub fn parse(text: &str) -> Result<Self, &'static str> {
+    pub(crate) fn parse(text: &str) -> Result<Self, &'static str> {
         let count = text.strip_suffix('n').unwrap_or(text).parse().ok().filter(|count| *count > 0);
         let count = count
             .ok_or("expected a positive number of clients such as 10, or a number per node such as 2n")?;
@@ -56,7 +56,7 @@ pub(super) struct ExecConfig {
 
 impl ExecConfig {
     /// Builds the configuration from the options and the scenario.
-    pub fn from_options(options: &ExecArgs, lang: Lang) -> Result<Self, CliError> {
+    pub(crate) fn from_options(options: &ExecArgs, lang: Lang) -> Result<Self, CliError> {
         let mut scenario = load_scenario(options, lang)?;
         let length = |option, ms| checked_span(option, ms, DURATION_MIN..=DURATION_MAX, lang);
         let duration = match (options.until, options.time_limit) {

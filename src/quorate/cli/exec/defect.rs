@@ -24,7 +24,7 @@ pub(super) enum NodeMisbehaviour {
 }
 
 impl NodeMisbehaviour {
-    pub fn describe(&self, node: &str, lang: Lang) -> String {
+    pub(crate) fn describe(&self, node: &str, lang: Lang) -> String {
         match self {
             Self::InvalidLine(line, why) => {
                 said!(
@@ -95,12 +95,12 @@ pub(super) struct TokenBucket {
 
 impl TokenBucket {
     /// For the lines on standard output.
-    pub fn for_stdout_lines() -> Self {
+    pub(crate) fn for_stdout_lines() -> Self {
         Self::new(20_000, 2_000)
     }
 
     /// For the bytes on standard error.
-    pub fn for_stderr_bytes() -> Self {
+    pub(crate) fn for_stderr_bytes() -> Self {
         Self::new(16 << 20, 2 << 20)
     }
 
@@ -113,12 +113,12 @@ impl TokenBucket {
         }
     }
 
-    pub fn add(&mut self, count: usize) {
+    pub(crate) fn add(&mut self, count: usize) {
         self.tokens += count as f64;
     }
 
     /// Takes `count` tokens, and returns whether enough were available.
-    pub fn take(&mut self, count: usize) -> bool {
+    pub(crate) fn take(&mut self, count: usize) -> bool {
         let passed = std::mem::replace(&mut self.last_refill, Instant::now()).elapsed();
         self.tokens = self.burst.min(self.tokens + passed.as_secs_f64() * self.per_second) - count as f64;
         self.tokens >= 0.0

@@ -9,19 +9,19 @@ use std::{env, fs, process};
 pub(super) struct NodeDataDirs(PathBuf);
 
 impl NodeDataDirs {
-    pub fn new() -> Result<Self, CliError> {
+    pub(crate) fn new() -> Result<Self, CliError> {
         let root = env::temp_dir().join(format!("quorate-{:x}", RandomState::new().hash_one(process::id())));
         fs::create_dir(&root).map_err(|error| write_error(&root, &error))?;
         Ok(Self(root))
     }
 
-    pub fn dir_for(&self, node: &str) -> Result<PathBuf, CliError> {
+    pub(crate) fn dir_for(&self, node: &str) -> Result<PathBuf, CliError> {
         let folder = self.0.join(node);
         fs::create_dir_all(&folder).map_err(|error| write_error(&folder, &error))?;
         Ok(folder)
     }
 
-    pub fn wipe(&self, node: &str) -> Result<(), CliError> {
+    pub(crate) fn wipe(&self, node: &str) -> Result<(), CliError> {
         let folder = self.dir_for(node)?;
         fs::remove_dir_all(&folder).map_err(|error| write_error(&folder, &error))
     }

@@ -25,7 +25,7 @@ pub(super) struct EmulatedNetwork<'a> {
 }
 
 impl<'a> EmulatedNetwork<'a> {
-    pub fn new(plan: &'a Plan, node_count: usize) -> Self {
+    pub(crate) fn new(plan: &'a Plan, node_count: usize) -> Self {
         let (active_faults, rng) =
             (ActiveFaults::new(node_count), RandomStream::of(plan.seed, RandomSource::Link, 0, 0));
         Self {
@@ -40,7 +40,7 @@ impl<'a> EmulatedNetwork<'a> {
     }
 
     /// Opens or closes a fault.
-    pub fn set_fault_active(&mut self, fault: u16, is_active: bool) {
+    pub(crate) fn set_fault_active(&mut self, fault: u16, is_active: bool) {
         self.active_faults.set_active(&self.faults, fault, is_active);
         if is_active {
             self.active_fault_indices.insert(fault);
@@ -49,12 +49,12 @@ impl<'a> EmulatedNetwork<'a> {
         }
     }
 
-    pub fn is_fault_free(&self) -> bool {
+    pub(crate) fn is_fault_free(&self) -> bool {
         self.active_fault_indices.is_empty()
     }
 
     /// Returns the groups into which the active partitions, combined, split the nodes.
-    pub fn partition_groups(&self) -> Vec<NodeSet> {
+    pub(crate) fn partition_groups(&self) -> Vec<NodeSet> {
         let mut sides = vec![NodeSet::full(self.node_count)];
         for fault in &self.active_fault_indices {
             let FaultKind::Partition { groups } = &self.faults[usize::from(*fault)].kind else {
@@ -69,12 +69,12 @@ impl<'a> EmulatedNetwork<'a> {
     }
 
     /// Samples the one-way delay between a client and a node.
-    pub fn client_delay(&mut self) -> Span {
+    pub(crate) fn client_delay(&mut self) -> Span {
         self.plan.network.clients.draw(&mut self.rng)
     }
 
     /// Returns the delivery outcome of a message, and of its duplicate if the network duplicates it.
-    pub fn send(&mut self, link @ (from, to): Link, now: Time) -> Vec<DeliveryOutcome> {
+    pub(crate) fn send(&mut self, link @ (from, to): Link, now: Time) -> Vec<DeliveryOutcome> {
         if from == to {
             return vec![DeliveryOutcome { at: now, is_lost: false }];
         }

@@ -40,7 +40,7 @@ pub(super) struct RunningNode {
 
 impl RunningNode {
     /// Wraps a newly started process and sends it the `init` message.
-    pub fn new(process: Process, id: NodeId, roster: NodeRoster) -> Self {
+    pub(crate) fn new(process: Process, id: NodeId, roster: NodeRoster) -> Self {
         process.send(&wire::init_message(id, roster));
         Self {
             process,
@@ -55,16 +55,16 @@ impl RunningNode {
         }
     }
 
-    pub fn is_ready(&self) -> bool {
+    pub(crate) fn is_ready(&self) -> bool {
         self.pre_init_buffer.is_none()
     }
 
-    pub fn on_init_ok(&mut self) {
+    pub(crate) fn on_init_ok(&mut self) {
         self.silent_since = None;
         self.pre_init_buffer.take().unwrap_or_default().lines().for_each(|line| self.process.send(line));
     }
 
-    pub fn on_line(&mut self, line: &StdoutLine) -> Result<(), NodeMisbehaviour> {
+    pub(crate) fn on_line(&mut self, line: &StdoutLine) -> Result<(), NodeMisbehaviour> {
         self.is_stdout_drained = line.is_last;
         if self.is_ready() && !line.text.is_empty() {
             self.silent_since = None;
@@ -73,7 +73,7 @@ impl RunningNode {
     }
 
     /// Sends a line to the node, or queues it until `init_ok`. Returns `false` if the queue is full.
-    pub fn deliver(&mut self, line: &str) -> bool {
+    pub(crate) fn deliver(&mut self, line: &str) -> bool {
         match &mut self.pre_init_buffer {
             Some(held) if held.len() < BUFFERED_INPUT_BYTES_MAX => held.extend([line, "\n"]),
             Some(_) => return false,
@@ -83,7 +83,7 @@ impl RunningNode {
     }
 
     /// Like [`Self::deliver`], but does not wait for `init_ok`.
-    pub fn deliver_at_once(&mut self, line: &str) -> bool {
+    pub(crate) fn deliver_at_once(&mut self, line: &str) -> bool {
         let has_room = self.process.stdin.backlog_bytes()
             <= if self.is_paused { BUFFERED_INPUT_BYTES_MAX } else { BACKLOG_BYTES_MAX };
         if has_room {
@@ -93,12 +93,12 @@ impl RunningNode {
         has_room
     }
 
-    pub fn on_request(&mut self) {
+    pub(crate) fn on_request(&mut self) {
         self.silent_since.get_or_insert_with(Instant::now);
     }
 
     /// Sends SIGTERM, unless the node is shutting down already.
-    pub fn shut_down(&mut self, wipes_disk: bool) {
+    pub(crate) fn shut_down(&mut self, wipes_disk: bool) {
         let shutdown = self.shutdown.get_or_insert_with(|| {
             self.process.group.terminate();
             ProcessShutdown { started_at: Instant::now(), wipes_disk }
@@ -106,34 +106,34 @@ impl RunningNode {
         shutdown.wipes_disk |= wipes_disk;
     }
 
-    pub fn is_stopping(&self) -> bool {
+    pub(crate) fn is_stopping(&self) -> bool {
         self.shutdown.is_some()
     }
 
     /// Returns whether the clean shutdown is complete, including any child processes that share the node's output.
-    pub fn has_stopped(&mut self) -> bool {
+    pub(crate) fn has_stopped(&mut self) -> bool {
         self.is_stopping() && self.is_stdout_drained && self.process.has_exited()
     }
 
     /// Returns whether the shutdown has taken longer than [`SHUTDOWN_GRACE_PERIOD`].
-    pub fn is_shutdown_overdue(&self) -> bool {
+    pub(crate) fn is_shutdown_overdue(&self) -> bool {
         self.shutdown.as_ref().is_some_and(|shutdown| shutdown.started_at.elapsed() > SHUTDOWN_GRACE_PERIOD)
     }
 
     /// Resets the unresponsiveness timer. Called when a fault starts or ends, because the fault may explain the
     /// silence.
-    pub fn reset_silence_timer(&mut self) {
+    pub(crate) fn reset_silence_timer(&mut self) {
         self.silent_since = (!self.is_ready()).then(Instant::now);
     }
 
     /// Returns how long the router has been waiting for output from the node. Returns `None` for an initialised
     /// node during a fault, because a correct node may then stay silent.
-    pub fn silence_duration(&self, is_fault_free: bool) -> Option<Duration> {
+    pub(crate) fn silence_duration(&self, is_fault_free: bool) -> Option<Duration> {
         let is_due = !self.is_paused && (is_fault_free || !self.is_ready());
         self.silent_since.filter(|_| is_due).map(|since| since.elapsed())
     }
 
-    pub fn check_health(&mut self, timeout: Duration, is_fault_free: bool) -> Result<(), NodeMisbehaviour> {
+    pub(crate) fn check_health(&mut self, timeout: Duration, is_fault_free: bool) -> Result<(), NodeMisbehaviour> {
         if self.is_stopping() {
             Ok(())
         } else if let Ok(Some(status)) = self.process.group.leader.try_wait() {

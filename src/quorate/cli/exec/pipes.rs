@@ -22,12 +22,12 @@ pub(super) struct OutputTail {
 }
 
 impl OutputTail {
-    pub fn new(capacity: usize) -> Self {
+    pub(crate) fn new(capacity: usize) -> Self {
         Self { bytes: Arc::default(), capacity }
     }
 
     /// Returns the final `last` lines and any earlier tracebacks. The very last line may be incomplete.
-    pub fn lines(&self, last: usize) -> Vec<String> {
+    pub(crate) fn lines(&self, last: usize) -> Vec<String> {
         let mut bytes = self.bytes.lock().unwrap_or_else(PoisonError::into_inner);
         excerpt(&String::from_utf8_lossy(bytes.make_contiguous()), last)
     }
@@ -105,7 +105,7 @@ pub(super) struct StdinQueue {
 }
 
 impl StdinQueue {
-    pub fn new(mut pipe: ChildStdin) -> io::Result<Self> {
+    pub(crate) fn new(mut pipe: ChildStdin) -> io::Result<Self> {
         let (lines, waiting) = channel::<String>();
         let inbox = Self { lines, backlog_bytes: Arc::default() };
         let backlog = Arc::clone(&inbox.backlog_bytes);
@@ -117,11 +117,11 @@ impl StdinQueue {
         Ok(inbox)
     }
 
-    pub fn backlog_bytes(&self) -> usize {
+    pub(crate) fn backlog_bytes(&self) -> usize {
         self.backlog_bytes.load(Relaxed)
     }
 
-    pub fn push(&self, line: &str) {
+    pub(crate) fn push(&self, line: &str) {
         self.backlog_bytes.fetch_add(line.len() + 1, Relaxed);
         // Ignore errors. A node that closes its input is detected when it exits or stops responding.
         let _ = self.lines.send(format!("{line}\n"));

@@ -53,7 +53,7 @@ pub(super) struct Launcher<'a> {
 
 impl<'a> Launcher<'a> {
     /// Creates the launcher, and the channel that receives the output lines of all nodes.
-    pub fn new(
+    pub(crate) fn new(
         options: &'a ExecArgs,
         roster: NodeRoster,
         lang: Lang,
@@ -74,12 +74,12 @@ impl<'a> Launcher<'a> {
     }
 
     /// Returns the program's command line with the directories removed from its paths.
-    pub fn display_name(&self) -> String {
+    pub(crate) fn display_name(&self) -> String {
         let words = self.options.program.iter().filter_map(|word| Path::new(word).file_name());
         words.map(|word| word.to_string_lossy()).collect::<Vec<_>>().join(" ")
     }
 
-    pub fn launch(&self, node: NodeId) -> Result<Process, CliError> {
+    pub(crate) fn launch(&self, node: NodeId) -> Result<Process, CliError> {
         let (program, name) = (&self.options.program[0], self.roster.name(node));
         let mut command = Command::new(program);
         command.args(&self.options.program[1..]).env("QUORATE_DATA", self.data_dirs.dir_for(&name)?);
@@ -149,24 +149,24 @@ impl Process {
     }
 
     /// Queues a message for standard input, with a unique `id` as in Maelstrom.
-    pub fn send(&self, line: &str) {
+    pub(crate) fn send(&self, line: &str) {
         let id = self.next_message_id.replace(self.next_message_id.get() + 1);
         self.stdin.push(wire::with_id(line, id).as_deref().unwrap_or(line));
     }
 
     /// Waits briefly for the end of standard error, because a dying process may still be printing its traceback.
-    pub fn await_traceback(&self) {
+    pub(crate) fn await_traceback(&self) {
         let _ = self.stderr_closed.recv_timeout(TRACEBACK_TIMEOUT);
     }
 
     /// Returns whether the process and all children that share its standard error have exited.
-    pub fn has_exited(&mut self) -> bool {
+    pub(crate) fn has_exited(&mut self) -> bool {
         matches!(self.group.leader.try_wait(), Ok(Some(_)))
             && self.stderr_closed.try_recv() == Err(TryRecvError::Disconnected)
     }
 
     /// Kills the process and formats its last lines of output. Each line of the result starts with a newline.
-    pub fn into_last_lines(self, lang: Lang) -> String {
+    pub(crate) fn into_last_lines(self, lang: Lang) -> String {
         drop(self.group);
         let _ = self.stderr_closed.recv_timeout(STDERR_DRAIN_TIMEOUT);
         let outputs = [

@@ -41,7 +41,7 @@ pub(super) struct Recorder {
 }
 
 impl Recorder {
-    pub fn new(system: &str, roster: NodeRoster) -> Self {
+    pub(crate) fn new(system: &str, roster: NodeRoster) -> Self {
         let (system, nodes) = (json!(sanitise_name(system)), node_names(roster, NodeSet::full(roster.size)));
         let header_line = format!(
             r#"{{"recording":1,"title":"{RECORDING_TITLE}","system":{system},"nodes":{nodes},"epoch":"term"}}"#
@@ -49,7 +49,7 @@ impl Recorder {
         Self { header_line, roster, ..Self::default() }
     }
 
-    pub fn record_invocation(&mut self, at: Time, request: MaelstromRequest) {
+    pub(crate) fn record_invocation(&mut self, at: Time, request: MaelstromRequest) {
         let value = match request.operation {
             RegisterOperation::Read => Value::Null,
             RegisterOperation::Write(value) => json!(value),
@@ -59,7 +59,7 @@ impl Recorder {
     }
 
     /// Records the completion of a request. `node` is the node that replied or, without a reply, the request's target.
-    pub fn record_completion(
+    pub(crate) fn record_completion(
         &mut self,
         at: Time,
         mut request: MaelstromRequest,
@@ -91,7 +91,7 @@ impl Recorder {
     }
 
     /// Records a `crash`, `restart`, `pause` or `resume`.
-    pub fn record_node_status(&mut self, at: Time, kind: &str, node: NodeId) {
+    pub(crate) fn record_node_status(&mut self, at: Time, kind: &str, node: NodeId) {
         self.record_fault(
             at,
             matches!(kind, "crash" | "pause"),
@@ -99,7 +99,7 @@ impl Recorder {
         );
     }
 
-    pub fn record_partition(&mut self, at: Time, sides: &[NodeSet]) {
+    pub(crate) fn record_partition(&mut self, at: Time, sides: &[NodeSet]) {
         let groups = Vec::from_iter(sides.iter().map(|side| node_names(self.roster, *side)));
         if groups.len() > 1 {
             self.record_fault(at, true, &json!({ "type": "partition", "groups": groups }));
@@ -118,7 +118,7 @@ impl Recorder {
     }
 
     /// Records a sent message. Returns its index for [`Self::record_delivery`], or `None` if the message is omitted.
-    pub fn record_send(
+    pub(crate) fn record_send(
         &mut self,
         at: Time,
         (from, to): Link,
@@ -140,7 +140,7 @@ impl Recorder {
         Some(self.lines.len() - 1)
     }
 
-    pub fn record_delivery(&mut self, index: usize, outcome: DeliveryOutcome) {
+    pub(crate) fn record_delivery(&mut self, index: usize, outcome: DeliveryOutcome) {
         self.in_flight_count -= 1;
         self.lines[index].delivery = Some(outcome);
     }
@@ -168,7 +168,7 @@ impl Recorder {
         self.lines.push(RecorderEntry { at, fields: fields.to_string(), delivery });
     }
 
-    pub fn finish(self) -> String {
+    pub(crate) fn finish(self) -> String {
         let ms = |at: Time| at.as_ms().min(DURATION_MAX.as_ms());
         let end = |delivery: DeliveryOutcome| {
             format!(r#""{}":{},"#, if delivery.is_lost { "lost" } else { "arrives" }, ms(delivery.at))

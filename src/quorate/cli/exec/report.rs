@@ -42,7 +42,7 @@ pub(super) struct OperationCounts {
 }
 
 impl OperationCounts {
-    pub fn record(&mut self, call: RegisterOperation, completion: &Completion) {
+    pub(crate) fn record(&mut self, call: RegisterOperation, completion: &Completion) {
         *self.has_succeeded_by_kind.entry(call.name()).or_default() |=
             matches!(completion, Completion::Ok(_));
         match completion {

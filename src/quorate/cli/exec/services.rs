@@ -41,7 +41,7 @@ pub(super) struct MaelstromServices {
 }
 
 impl MaelstromServices {
-    pub fn new(seed: u64) -> Self {
+    pub(crate) fn new(seed: u64) -> Self {
         let (versions, seq_kv_updates_seen_by_client, rng) =
             (BTreeMap::new(), BTreeMap::new(), RandomStream::of(seed, RandomSource::Disk, 0, 0));
         Self {
@@ -55,7 +55,7 @@ impl MaelstromServices {
     }
 
     /// Handles a request to a service, and returns the body of the reply.
-    pub fn handle_request(&mut self, service: &'static str, client: Address, request: &Value) -> Value {
+    pub(crate) fn handle_request(&mut self, service: &'static str, client: Address, request: &Value) -> Value {
         let result = self.apply(service, client, request);
         let mut reply =
             result.unwrap_or_else(|(code, text)| json!({ "type": "error", "code": code, "text": text }));
@@ -64,7 +64,7 @@ impl MaelstromServices {
     }
 
     /// Returns the name of a store that is in use and may return stale values.
-    pub fn non_linearizable_store_in_use(&self) -> Option<&'static str> {
+    pub(crate) fn non_linearizable_store_in_use(&self) -> Option<&'static str> {
         let mut used = self.versions.keys().map(|(service, _)| *service);
         used.find(|service| [SEQ_KV_SERVICE, LWW_KV_SERVICE].contains(service))
     }

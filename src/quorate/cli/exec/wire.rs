@@ -23,11 +23,11 @@ pub(super) struct NodeRoster {
 }
 
 impl NodeRoster {
-    pub fn ids(self) -> impl Iterator<Item = NodeId> {
+    pub(crate) fn ids(self) -> impl Iterator<Item = NodeId> {
         NodeId::all(self.size)
     }
 
-    pub fn name(self, node: NodeId) -> String {
+    pub(crate) fn name(self, node: NodeId) -> String {
         format!("n{}", node.index() + self.first_node_number)
     }
 }
@@ -63,7 +63,7 @@ pub(super) enum Address {
 }
 
 impl Address {
-    pub fn parse(name: &str, roster: NodeRoster) -> Option<Self> {
+    pub(crate) fn parse(name: &str, roster: NodeRoster) -> Option<Self> {
         let index = |prefix, first| name.strip_prefix(prefix)?.parse::<usize>().ok()?.checked_sub(first);
         let node = index('n', roster.first_node_number)
             .filter(|index| *index < roster.size)
@@ -82,7 +82,7 @@ pub(super) struct MaelstromMessage {
 }
 
 impl MaelstromMessage {
-    pub fn parse(line: &str, roster: NodeRoster) -> Result<Self, Text> {
+    pub(crate) fn parse(line: &str, roster: NodeRoster) -> Result<Self, Text> {
         let mut object = serde_json::from_str(line)
             .ok()
             .filter(Value::is_object)
@@ -118,7 +118,7 @@ pub(super) enum Completion {
 }
 
 impl RegisterOperation {
-    pub fn name(self) -> &'static str {
+    pub(crate) fn name(self) -> &'static str {
         match self {
             Self::Read => "read",
             Self::Write(_) => "write",
@@ -126,7 +126,7 @@ impl RegisterOperation {
         }
     }
 
-    pub fn request_body(self, key: u8, msg_id: u64) -> Value {
+    pub(crate) fn request_body(self, key: u8, msg_id: u64) -> Value {
         let mut body = json!({ "type": self.name(), "key": key, "msg_id": msg_id });
         match self {
             Self::Read => {}
@@ -137,7 +137,7 @@ impl RegisterOperation {
     }
 
     /// Interprets the body of a reply to this operation.
-    pub fn parse_reply(self, body: &Value) -> Result<Completion, Text> {
+    pub(crate) fn parse_reply(self, body: &Value) -> Result<Completion, Text> {
         match (self, body["type"].as_str().unwrap_or_default()) {
             (Self::Read, "read_ok") => Ok(Completion::Ok(normalise_read_value(
                 body.get("value").ok_or(text!("`read_ok` must include a `value`"))?,

@@ -27,7 +27,7 @@ pub(super) struct WorkloadDetector {
 }
 
 impl WorkloadDetector {
-    pub fn observe(&mut self, call: RegisterOperation, answer: &Value) {
+    pub(crate) fn observe(&mut self, call: RegisterOperation, answer: &Value) {
         match answer["type"].as_str().unwrap_or_default() {
             "write_ok" | "cas_ok" => self.has_stored_value = true,
             "read_ok" => {
@@ -49,7 +49,7 @@ impl WorkloadDetector {
     }
 
     /// Returns an error message if the replies indicate a different workload.
-    pub fn mismatch_message(&self, lang: Lang) -> Option<String> {
+    pub(crate) fn mismatch_message(&self, lang: Lang) -> Option<String> {
         let sign = if self.read_returned_set {
             said!(lang, "it replies to `read` with a list")
         } else if self.is_write_unsupported && !self.has_stored_value {
@@ -67,7 +67,7 @@ impl WorkloadDetector {
 
     /// Returns a hint if the nodes show no sign of implementing `lin-kv`, for example if they crash on the first
     /// request, or always read 0 like a new counter.
-    pub fn wrong_workload_hint(&self, lang: Lang) -> Option<String> {
+    pub(crate) fn wrong_workload_hint(&self, lang: Lang) -> Option<String> {
         (!self.has_stored_value && !self.was_unavailable || self.has_read_zero && !self.has_read_nonzero)
             .then(|| {
                 said!(

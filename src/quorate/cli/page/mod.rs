@@ -56,7 +56,7 @@ pub(super) fn contains_built_page(folder: &Path) -> bool {
 impl PlaygroundFiles {
     /// Loads the playground from the folder in [`VARIABLE`], from `embedded_page`, or from a cached build of the
     /// source, in that order of preference.
-    pub fn load(
+    pub(crate) fn load(
         embedded_page: Option<&[u8]>,
         profile: PageBuildProfile,
         lang: Lang,
@@ -90,7 +90,7 @@ impl PlaygroundFiles {
     }
 
     /// Replaces the first occurrence of `old` in `index.html`.
-    pub fn replace_in_index(&mut self, old: &str, new: &str) {
+    pub(crate) fn replace_in_index(&mut self, old: &str, new: &str) {
         if let Some(index) = self.0.get_mut(INDEX) {
             *index = String::from_utf8_lossy(index).replacen(old, new, 1).into_bytes();
         }

@@ -13,7 +13,7 @@ use crate::sim::SimulatedRun;
 impl Goal {
     /// Whether a finished run reaches the goal: all its claims are true.
     #[must_use]
-    pub fn is_reached(&self, run: &dyn SimulatedRun) -> bool {
+    pub(crate) fn is_reached(&self, run: &dyn SimulatedRun) -> bool {
         self.is_reached_with_index(&OccurrenceIndex::of(&self.claims, run), run)
     }
 
@@ -32,7 +32,7 @@ impl Claim {
 
     /// Returns the event at which the claim's maximum count is exceeded, or `None` if that never happens.
     #[must_use]
-    pub fn exceeded(&self, index: &OccurrenceIndex, run: &dyn SimulatedRun) -> Option<u32> {
+    pub(crate) fn exceeded(&self, index: &OccurrenceIndex, run: &dyn SimulatedRun) -> Option<u32> {
         index.occurrences_in_window(self, run).get(self.at_most? as usize).map(|(_, event, _)| *event)
     }
 
@@ -50,7 +50,7 @@ impl Claim {
 
     /// Returns the time and event at which the claim next becomes true, counting from `event`.
     #[must_use]
-    pub fn true_from(&self, run: &dyn SimulatedRun, event: u32) -> Option<(Time, u32)> {
+    pub(crate) fn true_from(&self, run: &dyn SimulatedRun, event: u32) -> Option<(Time, u32)> {
         self.satisfying_occurrence(&OccurrenceIndex::of(&[*self], run), run, event)
             .map(|(at, event, _)| (at, event))
     }
@@ -93,7 +93,7 @@ impl Claim {
 
     /// Returns whether the claim holds in a finished run. An inconclusive result counts as false.
     #[must_use]
-    pub fn is_true(&self, index: &OccurrenceIndex, run: &dyn SimulatedRun) -> bool {
+    pub(crate) fn is_true(&self, index: &OccurrenceIndex, run: &dyn SimulatedRun) -> bool {
         self.evaluate(index.occurrences_in_window(self, run), run).unwrap_or(false)
     }
 
@@ -113,7 +113,7 @@ impl Claim {
     /// Explains why the claim is false in a finished run, namely which event occurs too often or too rarely.
     /// Returns `None` if the claim is true, or if it counts a rule, because rule names mean nothing to newcomers.
     #[must_use]
-    pub fn explain_failure(&self, index: &OccurrenceIndex, run: &dyn SimulatedRun) -> Option<LocalizedText> {
+    pub(crate) fn explain_failure(&self, index: &OccurrenceIndex, run: &dyn SimulatedRun) -> Option<LocalizedText> {
         if matches!(self.what, EventPattern::Rule { .. }) {
             return None;
         }

@@ -48,7 +48,7 @@ pub struct StoryCheckResult {
 /// Checks a story against its scenario's run. Each step's trigger must occur after the previous step's trigger, and
 /// each goal must be unreached initially and reached by its solution.
 #[must_use]
-pub fn check_story(scenario: &Scenario, run: &dyn SimulatedRun) -> Vec<StoryCheckResult> {
+pub(crate) fn check_story(scenario: &Scenario, run: &dyn SimulatedRun) -> Vec<StoryCheckResult> {
     let mut review = StoryChecker::new(scenario, run);
     while !review.advance(scenario, run) {}
     review.results(scenario, run)

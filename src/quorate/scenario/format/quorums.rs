@@ -34,7 +34,7 @@ impl Quorums {
     /// Adapts the quorums to another protocol, keeping the rules of phases with the same name. Returns `None` if no
     /// rule remains.
     #[must_use]
-    pub fn under(self, spec: &'static Spec) -> Option<Self> {
+    pub(crate) fn under(self, spec: &'static Spec) -> Option<Self> {
         let Self::Rules(mut own) = self else { return Some(self) };
         own.retain(|(id, _)| spec.phases.iter().any(|phase| phase.id == *id));
         (!own.is_empty()).then_some(Self::Rules(own))
@@ -60,7 +60,7 @@ impl Quorums {
     /// Returns the quorum expression of each protocol phase. An entry is `None` if the phase uses a vote threshold
     /// or needs all nodes.
     #[must_use]
-    pub fn of_phases(&self, spec: &Spec) -> Vec<Option<Expr>> {
+    pub(crate) fn of_phases(&self, spec: &Spec) -> Vec<Option<Expr>> {
         let own = match self {
             Self::System(system) => return phase_rules_for_system(system, spec),
             Self::Rules(own) => own,
@@ -130,7 +130,7 @@ impl Scenario {
     /// Returns why the quorum system is unusable in this scenario, worded to follow "must be" and 应为, or `None` if
     /// it is usable.
     #[must_use]
-    pub fn quorum_system_error(&self) -> Option<LocalizedText> {
+    pub(crate) fn quorum_system_error(&self) -> Option<LocalizedText> {
         self.quorums.as_ref()?;
         let (rule, nodes, deciding) = (self.rule(), self.weights.len(), self.deciding());
         let copies = match self.settings.get(COPIES) {

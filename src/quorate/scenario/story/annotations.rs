@@ -43,7 +43,7 @@ impl Scenario {
     /// Keeps the original's ID if the two scenarios are otherwise equal. If not, the ID of a built-in scenario is
     /// cleared, because it stands for exactly that scenario.
     #[must_use]
-    pub fn named_after(mut self, original: &Self) -> Self {
+    pub(crate) fn named_after(mut self, original: &Self) -> Self {
         let id = std::mem::replace(&mut self.id, original.id.clone());
         if self != *original {
             self.id = if gallery::read(&id).is_some() { String::new() } else { id };

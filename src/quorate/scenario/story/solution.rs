@@ -15,7 +15,7 @@ impl Solution {
     /// Returns the changes that turn `lesson` into `copy`, or `None` if both produce the same run or differ in a
     /// field that no solution may change.
     #[must_use]
-    pub fn between(lesson: &Scenario, copy: &Scenario) -> Option<Self> {
+    pub(crate) fn between(lesson: &Scenario, copy: &Scenario) -> Option<Self> {
         let changed = lesson.changed_fields(copy);
         let can = changed.iter().all(|field| EDITABLE_FIELDS.contains(field));
         let fields = changed
@@ -42,7 +42,7 @@ impl Solution {
 
     /// A solution that changes nothing yet and allows the reader to change `field`.
     #[must_use]
-    pub fn untouched(field: &str) -> Self {
+    fn untouched(field: &str) -> Self {
         Self(std::iter::once((field.to_owned(), Value::Null)).collect())
     }
 
@@ -54,7 +54,7 @@ impl Solution {
 
     /// Returns the solution, extended so that the reader may also change every scenario field that `other` allows.
     #[must_use]
-    pub fn allowing_all_of(mut self, other: &Self) -> Self {
+    pub(crate) fn allowing_all_of(mut self, other: &Self) -> Self {
         for field in other.fields() {
             self.0.entry(field).or_insert(Value::Null);
         }
@@ -106,7 +106,7 @@ impl Scenario {
     /// The first field that differs in `copy` and that no goal's solution can change; `None` if there is
     /// none.
     #[must_use]
-    pub fn fixed_for_all(&self, copy: &Self) -> Option<&'static str> {
+    pub(crate) fn fixed_for_all(&self, copy: &Self) -> Option<&'static str> {
         self.changed_fields(copy).into_iter().find(|field| !EDITABLE_FIELDS.contains(field))
     }
 

@@ -26,20 +26,22 @@ use std::cell::Cell;
 
 pub use hosted::{Interpreter, install};
 #[cfg(all(feature = "scripts", not(target_arch = "wasm32")))]
-pub use stall::{STALL_SECONDS, on_stall};
+pub use stall::on_stall;
+#[cfg(all(feature = "scripts", not(target_arch = "wasm32")))]
+pub(crate) use stall::STALL_SECONDS;
 
 /// The maximum number of interpreter steps per event. A step is a call or a jump, so one loop iteration takes two
 /// or three.
 pub const STEPS_MAX: u32 = 1_000_000;
 /// The memory limit per node, in bytes.
-pub const MEMORY_MAX: usize = 16 << 20;
+const MEMORY_MAX: usize = 16 << 20;
 /// The memory limit for all nodes on a thread, in bytes. Nodes that use more than 2 MiB are stopped early enough to
 /// leave 2 MiB for every other node.
-pub const TOTAL_MEMORY_MAX: usize = 512 << 20;
+const TOTAL_MEMORY_MAX: usize = 512 << 20;
 /// The call depth that ordinary functions can reach on every platform. The actual stack limit is somewhat higher.
 pub const DEPTH_MAX: u32 = 400;
 /// The wall-clock limit per event, as a last resort against slow steps. A run that exceeds it is inconclusive.
-pub const TIME_MS_MAX: u32 = 3_000;
+const TIME_MS_MAX: u32 = 3_000;
 /// A thread stack size that no data structure within [`MEMORY_MAX`] can overflow. Only the used part takes up memory.
 pub const THREAD_STACK_BYTES: usize = 8 * MEMORY_MAX;
 

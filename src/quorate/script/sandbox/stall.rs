@@ -13,7 +13,7 @@ use std::thread;
 use std::time::Duration;
 
 /// The number of seconds after which an unfinished event counts as stalled.
-pub const STALL_SECONDS: u32 = 20;
+pub(crate) const STALL_SECONDS: u32 = 20;
 
 /// The total time limit for isolated work, in seconds. Built-in functions can make every event slow without any of
 /// them stalling.

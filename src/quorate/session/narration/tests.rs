@@ -180,7 +180,7 @@ fn every_lesson_is_told_alike_on_a_slow_machine() {
                 if turn % 3 == 0 { Command::from(Lesson::LeaveGoal) } else { Playback::Pause.into() };
             for action in [Lesson::Solve.into(), leaves, Playback::Tell(1).into()] {
                 for session in &mut both {
-                    session.apply(action);
+                    session.apply(action.clone());
                     session.compute_to_completion();
                 }
                 assert_eq!(seen(&both[0]), seen(&both[1]), "{id}, turn {turn}: {action:?}");

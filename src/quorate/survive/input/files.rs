@@ -19,7 +19,7 @@ pub(in crate::survive) struct CombinedInput {
 
 impl CombinedInput {
     /// Concatenates files, which are given as (name, text) pairs.
-    pub fn new(files: &[(&str, &str)]) -> Self {
+    pub(crate) fn new(files: &[(&str, &str)]) -> Self {
         let (mut all, mut before) = (Self::default(), 0);
         for (name, text) in files {
             let plain = source::sanitize(text);
@@ -39,11 +39,11 @@ impl CombinedInput {
     }
 
     /// Rewrites each "line N" in a message to name the file and its own line, if there are several files.
-    pub fn remap_line_numbers(&self, message: &LocalizedText) -> LocalizedText {
+    pub(crate) fn remap_line_numbers(&self, message: &LocalizedText) -> LocalizedText {
         LocalizedText::each(|lang| self.remap_lines_in_text(message.get(lang), lang))
     }
 
-    pub fn remap_error_lines(&self, mut error: InputError) -> InputError {
+    pub(crate) fn remap_error_lines(&self, mut error: InputError) -> InputError {
         if let FoundInput::Value(found) = &mut error.found {
             *found = self.remap_line_numbers(found);
         }

@@ -20,11 +20,11 @@ pub(in crate::survive) struct MemberListCollector<'a, T> {
 }
 
 impl<'a, T> MemberListCollector<'a, T> {
-    pub const fn new() -> Self {
+    pub(crate) const fn new() -> Self {
         Self { lists: Vec::new(), is_last_list_open: false }
     }
 
-    pub fn push(&mut self, line: InputLine<'a>, row: T) {
+    pub(crate) fn push(&mut self, line: InputLine<'a>, row: T) {
         match self.lists.last_mut().filter(|_| self.is_last_list_open) {
             Some(list) => list.push((line, row)),
             None => self.lists.push(vec![(line, row)]),
@@ -33,18 +33,18 @@ impl<'a, T> MemberListCollector<'a, T> {
     }
 
     /// Closes the current list if this line is in another file.
-    pub fn close_at_new_file(&mut self, line: InputLine<'_>, report: &ImportReport) {
+    pub(crate) fn close_at_new_file(&mut self, line: InputLine<'_>, report: &ImportReport) {
         self.is_last_list_open &=
             self.lists.last().is_some_and(|list| !report.in_different_files(list[0].0, line));
     }
 
     /// Returns the most recently parsed member row, unless its member list has already ended.
-    pub fn last_row_mut(&mut self) -> Option<&mut T> {
+    pub(crate) fn last_row_mut(&mut self) -> Option<&mut T> {
         self.lists.last_mut().filter(|_| self.is_last_list_open)?.last_mut().map(|(_, row)| row)
     }
 
     /// Returns the last list, and adds a note if an earlier list has different members. `key` identifies a member.
-    pub fn into_last_list<K: Ord>(
+    pub(crate) fn into_last_list<K: Ord>(
         mut self,
         key: impl Fn(&T) -> K,
         report: &mut ImportReport,

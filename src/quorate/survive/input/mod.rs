@@ -47,7 +47,7 @@ pub(super) struct InputFormat {
 }
 
 impl InputFormat {
-    pub const fn new(detection_order: u8, detector: FormatDetector, read: FormatParser) -> Self {
+    pub(crate) const fn new(detection_order: u8, detector: FormatDetector, read: FormatParser) -> Self {
         Self { detection_order, detector, is_partial_input: |_| false, read, allows_large_input: false }
     }
 }

@@ -36,35 +36,35 @@ pub(in crate::survive) struct ImportReport {
 }
 
 impl ImportReport {
-    pub fn new(text: &str, file_starts: Vec<usize>) -> Self {
+    pub(crate) fn new(text: &str, file_starts: Vec<usize>) -> Self {
         let input_words =
             text.split(|c: char| !c.is_alphanumeric() && c != '-').map(str::to_lowercase).collect();
         Self { input_words, file_starts, ..Self::default() }
     }
 
     /// Records an address, URL or host name for the node with this final name. It is never stored in the cluster.
-    pub fn record_address(&mut self, name: &str, address: &str) {
+    pub(crate) fn record_address(&mut self, name: &str, address: &str) {
         self.addresses.push((name.into(), address.into()));
     }
 
     /// Records the nodes' original names as aliases, if they were replaced for privacy.
-    pub fn record_private_names<'a>(&mut self, nodes: &[Member], originals: impl Iterator<Item = &'a str>) {
+    pub(crate) fn record_private_names<'a>(&mut self, nodes: &[Member], originals: impl Iterator<Item = &'a str>) {
         let hidden = nodes.iter().zip(originals).filter(|(_, name)| names::redact_name(name).is_none());
         self.aliases.extend(hidden.map(|(node, name)| (node.name.clone(), name.into())));
     }
 
     /// Returns a made-up name such as `db-2`, or `db-b` if the input contains `db-2`, which may be another machine.
-    pub fn placeholder_name(&self, name: &str) -> String {
+    pub(crate) fn placeholder_name(&self, name: &str) -> String {
         unused_variant(name, |name| self.input_words.contains(name))
     }
 
     /// Calls [`names::assign`] with fallback names made of `stem` and the node's position in the list.
-    pub fn name_nodes(&self, nodes: &mut [Member], stem: &str) {
+    pub(crate) fn name_nodes(&self, nodes: &mut [Member], stem: &str) {
         names::assign(nodes, |index| self.placeholder_name(&format!("{stem}-{}", index + 1)));
     }
 
     /// Marks all lines in this byte range of `text` as handled.
-    pub fn mark_span_handled(&mut self, text: &str, span: std::ops::Range<usize>) {
+    pub(crate) fn mark_span_handled(&mut self, text: &str, span: std::ops::Range<usize>) {
         let (from, breaks) =
             if self.last_span_position.0 <= span.start { self.last_span_position } else { (0, 0) };
         let first = breaks + line_number_at(&text[from..], span.start - from);
@@ -76,18 +76,18 @@ impl ImportReport {
     }
 
     /// Marks a line as unread configuration, even if part of it was used or it looks like a prompt.
-    pub fn mark_unread_config(&mut self, line: InputLine<'_>) {
+    pub(crate) fn mark_unread_config(&mut self, line: InputLine<'_>) {
         self.unread_config_lines.insert(line.number);
     }
 
     /// Records a setting that is not modelled. `fact` is `UNMODELLED_SETTING` or a variant, and `name` must not be private.
-    pub fn record_unmodelled_setting(&mut self, line: InputLine<'_>, fact: &AssumptionKind, name: &str) {
+    pub(crate) fn record_unmodelled_setting(&mut self, line: InputLine<'_>, fact: &AssumptionKind, name: &str) {
         self.mark_handled(line);
         self.record_assumption(fact, name);
         self.notes.push(words!("Line {line}: `{name}` is not modelled.", line = line.number, name));
     }
 
-    pub fn is_handled(&self, line: InputLine<'_>) -> bool {
+    pub(crate) fn is_handled(&self, line: InputLine<'_>) -> bool {
         self.handled_lines.get(line.number) == Some(&true)
     }
 
@@ -96,24 +96,24 @@ impl ImportReport {
     }
 
     /// Marks a line as used, or as known to have no effect on any result.
-    pub fn mark_handled(&mut self, line: InputLine<'_>) {
+    pub(crate) fn mark_handled(&mut self, line: InputLine<'_>) {
         self.handled_lines.resize(self.handled_lines.len().max(line.number + 1), false);
         self.handled_lines[line.number] = true;
     }
 
     /// The index of the file that contains a line. Files that were pasted together may count as one.
-    pub fn file_index(&self, line: InputLine<'_>) -> usize {
+    pub(crate) fn file_index(&self, line: InputLine<'_>) -> usize {
         self.file_starts.partition_point(|start| *start <= line.number)
     }
 
     /// Whether two lines are known to come from different files.
-    pub fn in_different_files(&self, a: InputLine<'_>, b: InputLine<'_>) -> bool {
+    pub(crate) fn in_different_files(&self, a: InputLine<'_>, b: InputLine<'_>) -> bool {
         self.file_index(a) != self.file_index(b)
     }
 
     /// Records an assumption that the import relies on. `subject` names the setting or node concerned, and may be
     /// empty. It appears in share links, so it must not be private.
-    pub fn record_assumption(&mut self, fact: &AssumptionKind, subject: &str) {
+    pub(crate) fn record_assumption(&mut self, fact: &AssumptionKind, subject: &str) {
         let id = if subject.is_empty() { fact.id.to_owned() } else { format!("{}:{subject}", fact.id) };
         if !self.assumptions.contains(&id) {
             self.assumptions.push(id);

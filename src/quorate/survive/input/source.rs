@@ -14,7 +14,7 @@ pub(in crate::survive) struct InputLine<'a> {
 
 impl<'a> InputLine<'a> {
     /// The error for this line. It shows at most the name of a setting, because values may be private.
-    pub fn to_error(self, expected: LocalizedText) -> InputError {
+    pub(crate) fn to_error(self, expected: LocalizedText) -> InputError {
         let is_name = |key: &str| {
             let stem = key.trim_end_matches(|c: char| c.is_ascii_digit()).trim_end_matches('.');
             !stem.is_empty() && stem.chars().all(|c| c.is_ascii_alphabetic() || c == '_')
@@ -28,7 +28,7 @@ impl<'a> InputLine<'a> {
     }
 
     /// Whether this is a prompt with its command, a query without a prompt, or the name of a file as `head` prints it.
-    pub fn is_prompt(self) -> bool {
+    pub(crate) fn is_prompt(self) -> bool {
         let before = self.text.split_once(['$', '#', '>', '%']).map_or("", |(before, _)| before);
         let is_place = before.contains('@')
             || !before.contains(':')
@@ -41,7 +41,7 @@ impl<'a> InputLine<'a> {
     }
 
     /// The text before the first pipe into a filter such as `grep`, if there is such a pipe.
-    pub fn before_filter(self) -> Option<&'a str> {
+    pub(crate) fn before_filter(self) -> Option<&'a str> {
         let mut pipes = self.text.match_indices('|').map(|(at, _)| at);
         pipes
             .find(|at| self.text[at + 1..].split_whitespace().next().is_some_and(is_filter))
@@ -49,12 +49,12 @@ impl<'a> InputLine<'a> {
     }
 
     /// Returns the error for a setting that is not modelled and cannot safely be ignored.
-    pub fn unsupported_setting_error(self) -> InputError {
+    pub(crate) fn unsupported_setting_error(self) -> InputError {
         self.to_error(words!("a setting that Quorate can model"))
     }
 
     /// Parses `digits`, which is a part of this line, as an unsigned integer.
-    pub fn parse_u64(self, digits: &str) -> Result<u64, InputError> {
+    pub(crate) fn parse_u64(self, digits: &str) -> Result<u64, InputError> {
         let refuse = |_| self.to_error(words!("set to a whole number"));
         digits.trim().parse().map_err(refuse)
     }

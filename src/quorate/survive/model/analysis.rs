@@ -60,7 +60,7 @@ pub(in crate::survive) struct ClusterAnalysis<'a> {
 }
 
 impl<'a> ClusterAnalysis<'a> {
-    pub fn from_cluster(cluster: &'a Cluster) -> Result<Self, InputError> {
+    pub(crate) fn from_cluster(cluster: &'a Cluster) -> Result<Self, InputError> {
         let (rule, open_assumptions) = (cluster.validate_and_build_rule()?, cluster.unresolved_assumptions());
         let mut alternatives: Vec<AlternativeCluster> = Vec::new();
         for (index, own) in open_assumptions.iter().enumerate() {
@@ -90,7 +90,7 @@ impl<'a> ClusterAnalysis<'a> {
         })
     }
 
-    pub fn assumptions(&self) -> Vec<Assumption> {
+    pub(crate) fn assumptions(&self) -> Vec<Assumption> {
         let listed = self.open_assumptions.iter().map(|own| Assumption {
             id: self.cluster.assumptions.iter().find(|id| *id == own.id).cloned(),
             text: own.describe(),
@@ -100,7 +100,7 @@ impl<'a> ClusterAnalysis<'a> {
     }
 
     /// The assumptions, followed by remarks on the system.
-    pub fn notes(&self) -> Vec<LocalizedText> {
+    pub(crate) fn notes(&self) -> Vec<LocalizedText> {
         let cluster = self.cluster;
         let mut notes: Vec<LocalizedText> = self.assumptions().into_iter().map(|own| own.text).collect();
         notes.extend(self.rule.notes(cluster));
@@ -117,7 +117,7 @@ impl<'a> ClusterAnalysis<'a> {
     }
 
     /// Returns the warnings that are shown with every result, even if they do not affect it.
-    pub fn warnings(&self) -> Vec<LocalizedText> {
+    pub(crate) fn warnings(&self) -> Vec<LocalizedText> {
         self.rule.warnings(self.cluster)
     }
 
@@ -140,7 +140,7 @@ impl<'a> ClusterAnalysis<'a> {
     }
 
     /// The assumptions that could change whether writes are accepted, given the rule's verdict on these steps.
-    pub fn availability_assumptions(
+    pub(crate) fn availability_assumptions(
         &self,
         steps: &[FailureStep],
         verdict: AvailabilityVerdict,
@@ -161,7 +161,7 @@ impl<'a> ClusterAnalysis<'a> {
     }
 
     /// Whether some assumption could affect writes after failures that the table does not list.
-    pub fn has_availability_assumptions(&self) -> bool {
+    pub(crate) fn has_availability_assumptions(&self) -> bool {
         self.find_decisive_assumptions(
             &|scope| {
                 !matches!(
@@ -176,7 +176,7 @@ impl<'a> ClusterAnalysis<'a> {
     }
 
     /// Returns the assumptions that must hold for the last step to lose no acknowledged write.
-    pub fn durability_assumptions(&self, steps: &[FailureStep]) -> AssumptionMask {
+    pub(crate) fn durability_assumptions(&self, steps: &[FailureStep]) -> AssumptionMask {
         let is_safe = |cluster: &Cluster, rule: &dyn AvailabilityRule| {
             DataLossRisk::assess(cluster, rule, steps) == DataLossRisk::Safe
         };
@@ -203,17 +203,17 @@ impl<'a> ClusterAnalysis<'a> {
     }
 
     /// Lists the names of the given assumptions as text.
-    pub fn assumption_names(&self, doubts: AssumptionMask) -> LocalizedText {
+    pub(crate) fn assumption_names(&self, doubts: AssumptionMask) -> LocalizedText {
         phrases::join_with_and(self.assumptions_in(doubts).map(|own| (own.kind.name)(own.subject)).collect())
     }
 
-    pub fn assumption_ids(&self, doubts: AssumptionMask) -> Vec<String> {
+    pub(crate) fn assumption_ids(&self, doubts: AssumptionMask) -> Vec<String> {
         self.assumptions_in(doubts).map(|own| own.id.into()).collect()
     }
 
     /// Returns the footnote for verdicts that depend on the given assumptions. It names the command whose output
     /// resolves most of them.
-    pub fn assumption_footnote(&self, doubts: AssumptionMask) -> Option<LocalizedText> {
+    pub(crate) fn assumption_footnote(&self, doubts: AssumptionMask) -> Option<LocalizedText> {
         let settled = |command: &str| {
             self.assumptions_in(doubts)
                 .filter(|own| !command.is_empty() && own.kind.resolving_command == command)
@@ -237,7 +237,7 @@ impl<'a> ClusterAnalysis<'a> {
         ))
     }
 
-    pub fn assess(&self, steps: &[FailureStep]) -> FailureAssessment {
+    pub(crate) fn assess(&self, steps: &[FailureStep]) -> FailureAssessment {
         let (rule_evaluation, system) = (self.rule.evaluate(steps), self.cluster.system);
         let revived = self.durability_rule(steps).evaluate(steps);
         let splits =
@@ -267,7 +267,7 @@ impl<'a> ClusterAnalysis<'a> {
     }
 
     /// Returns the rule that determines how the last failure step affects acknowledged writes.
-    pub fn durability_rule(&self, steps: &[FailureStep]) -> &dyn AvailabilityRule {
+    pub(crate) fn durability_rule(&self, steps: &[FailureStep]) -> &dyn AvailabilityRule {
         self.rule_if_down_nodes_run
             .as_ref()
             .filter(|own| own.lost_write_holders(steps).is_some())
@@ -277,7 +277,7 @@ impl<'a> ClusterAnalysis<'a> {
 
     /// Returns the durability of acknowledged writes at the start and after each failure step. A lost write remains
     /// lost in all later steps.
-    pub fn durability_after_each(&self, steps: &[FailureStep]) -> Vec<Durability> {
+    pub(crate) fn durability_after_each(&self, steps: &[FailureStep]) -> Vec<Durability> {
         let (mut all, mut doubts) = (Vec::<Durability>::new(), 0);
         for steps in (0..=steps.len()).map(|count| &steps[..count]) {
             let mut own = Durability::from_last_step(self.cluster, self.durability_rule(steps), steps);
@@ -296,7 +296,7 @@ impl<'a> ClusterAnalysis<'a> {
         all
     }
 
-    pub fn durability(&self, steps: &[FailureStep]) -> Durability {
+    pub(crate) fn durability(&self, steps: &[FailureStep]) -> Durability {
         self.durability_after_each(steps).swap_remove(steps.len())
     }
 }

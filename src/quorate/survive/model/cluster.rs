@@ -113,7 +113,7 @@ pub struct Cluster {
 impl Member {
     /// Creates a running node with one vote and no site.
     #[must_use]
-    pub fn new(name: impl Into<String>) -> Self {
+    pub(crate) fn new(name: impl Into<String>) -> Self {
         Self {
             name: name.into(),
             site: None,
@@ -137,7 +137,7 @@ impl Member {
 impl Cluster {
     /// Creates a cluster with no sites or options.
     #[must_use]
-    pub fn new(system: System, nodes: Vec<Member>) -> Self {
+    pub(crate) fn new(system: System, nodes: Vec<Member>) -> Self {
         Self {
             title: String::new(),
             system,

@@ -22,7 +22,7 @@ pub(in crate::survive) struct DurabilityFix {
 
 impl DurabilityFix {
     /// Settings that make writes wait for replication.
-    pub fn wait_for_replicas(options: Vec<(&'static str, Value)>) -> Self {
+    pub(crate) fn wait_for_replicas(options: Vec<(&'static str, Value)>) -> Self {
         Self { options, explanation: words!("Each write then waits for more copies.") }
     }
 }
@@ -41,7 +41,7 @@ pub(in crate::survive) struct Durability {
 
 impl Durability {
     /// Determines whether the last of the `steps` can lose acknowledged writes.
-    pub fn from_last_step(cluster: &Cluster, rule: &dyn AvailabilityRule, steps: &[FailureStep]) -> Self {
+    pub(crate) fn from_last_step(cluster: &Cluster, rule: &dyn AvailabilityRule, steps: &[FailureStep]) -> Self {
         let (none, recovery) = (LocalizedText::default(), || describe_recovery_risk(cluster.system));
         let (loses_writes, verdict, explanation) = match DataLossRisk::assess(cluster, rule, steps) {
             DataLossRisk::WriteLoss => {
@@ -102,7 +102,7 @@ pub(in crate::survive) enum DataLossRisk {
 }
 
 impl DataLossRisk {
-    pub fn assess(cluster: &Cluster, rule: &dyn AvailabilityRule, steps: &[FailureStep]) -> Self {
+    pub(crate) fn assess(cluster: &Cluster, rule: &dyn AvailabilityRule, steps: &[FailureStep]) -> Self {
         let verdict = rule.evaluate(steps).verdict;
         let may_stop =
             matches!(verdict, AvailabilityVerdict::Unavailable | AvailabilityVerdict::DependsOnStandby)

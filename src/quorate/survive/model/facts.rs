@@ -57,7 +57,7 @@ pub(in crate::survive) struct AssumptionKind {
 
 impl AssumptionKind {
     /// Creates an assumption about an unmodelled setting that affects no result. The builder methods below refine it.
-    pub const fn named(id: &'static str, name: fn(&str) -> LocalizedText) -> Self {
+    pub(crate) const fn named(id: &'static str, name: fn(&str) -> LocalizedText) -> Self {
         Self {
             id,
             name,
@@ -71,23 +71,23 @@ impl AssumptionKind {
         }
     }
 
-    pub const fn with_assumption_text(self, describe: fn(&str) -> LocalizedText) -> Self {
+    pub(crate) const fn with_assumption_text(self, describe: fn(&str) -> LocalizedText) -> Self {
         Self { describe, ..self }
     }
 
-    pub const fn resolved_by_command(self, resolving_command: &'static str) -> Self {
+    pub(crate) const fn resolved_by_command(self, resolving_command: &'static str) -> Self {
         Self { resolving_command, ..self }
     }
 
-    pub const fn unresolved_while(self, is_unresolved: fn(&Cluster, &str) -> bool) -> Self {
+    pub(crate) const fn unresolved_while(self, is_unresolved: fn(&Cluster, &str) -> bool) -> Self {
         Self { is_unresolved, ..self }
     }
 
-    pub const fn with_alternatives(self, alternative_clusters: fn(&Cluster, &str) -> Vec<Cluster>) -> Self {
+    pub(crate) const fn with_alternatives(self, alternative_clusters: fn(&Cluster, &str) -> Vec<Cluster>) -> Self {
         Self { alternative_clusters, ..self }
     }
 
-    pub const fn with_affected_results(self, affected_results: AffectedResults) -> Self {
+    pub(crate) const fn with_affected_results(self, affected_results: AffectedResults) -> Self {
         Self { affected_results, ..self }
     }
 }
@@ -245,7 +245,7 @@ pub(in crate::survive) struct ActiveAssumption<'a> {
 
 impl ActiveAssumption<'_> {
     /// Describes the assumption, and names the command whose output would resolve it, if there is one.
-    pub fn describe(&self) -> LocalizedText {
+    pub(crate) fn describe(&self) -> LocalizedText {
         let text = (self.kind.describe)(self.subject);
         match self.kind.resolving_command {
             "" => text,

@@ -47,13 +47,13 @@ pub(in crate::survive) struct FailureState {
 }
 
 impl FailureState {
-    pub fn from_steps(steps: &[FailureStep]) -> Self {
+    pub(crate) fn from_steps(steps: &[FailureStep]) -> Self {
         let mut failures = Self::default();
         steps.iter().for_each(|step| failures.apply_step(step));
         failures
     }
 
-    pub fn apply_step(&mut self, step: &FailureStep) {
+    pub(crate) fn apply_step(&mut self, step: &FailureStep) {
         for loss in &step.losses {
             match *loss {
                 FailedComponent::Node(node) => self.failed_nodes.push(node),
@@ -71,27 +71,27 @@ impl FailureState {
     }
 
     /// The same link failures, with all nodes running.
-    pub fn links_only(&self) -> Self {
+    pub(crate) fn links_only(&self) -> Self {
         Self { failed_nodes: Vec::new(), failed_sites: 0, ..self.clone() }
     }
 
     /// Returns whether the node or its site has failed.
-    pub fn is_failed(&self, node: usize, place: usize) -> bool {
+    pub(crate) fn is_failed(&self, node: usize, place: usize) -> bool {
         self.failed_sites >> place & 1 == 1 || self.failed_nodes.binary_search(&node).is_ok()
     }
 
     /// Returns the sites that the given site reaches directly, including itself.
-    pub const fn directly_reachable(&self, place: usize) -> SiteMask {
+    pub(crate) const fn directly_reachable(&self, place: usize) -> SiteMask {
         !self.cut_links[place] & ((1 << SITE_INDEX_COUNT) - 1)
     }
 
     /// Returns `from` together with the sites in `relays` that are directly reachable from it.
-    pub fn expand_one_hop(&self, from: SiteMask, relays: SiteMask) -> SiteMask {
+    pub(crate) fn expand_one_hop(&self, from: SiteMask, relays: SiteMask) -> SiteMask {
         iter_sites(from).fold(from, |reached, place| reached | self.directly_reachable(place) & relays)
     }
 
     /// Returns the sites in `live` that are connected to the given site over any number of hops.
-    pub fn connected_component(&self, place: usize, live: SiteMask) -> SiteMask {
+    pub(crate) fn connected_component(&self, place: usize, live: SiteMask) -> SiteMask {
         let mut reached = self.directly_reachable(place) & live;
         while reached != live {
             let further = self.expand_one_hop(reached, live);
@@ -104,7 +104,7 @@ impl FailureState {
     }
 
     /// Returns the connected components of `live`.
-    pub fn connected_components(&self, live: SiteMask) -> impl Iterator<Item = SiteMask> + Clone {
+    pub(crate) fn connected_components(&self, live: SiteMask) -> impl Iterator<Item = SiteMask> + Clone {
         let mut rest = live;
         std::iter::from_fn(move || {
             let component = self.connected_component(iter_sites(rest).next()?, live);
@@ -114,7 +114,7 @@ impl FailureState {
     }
 
     /// Returns the given sites, but only one of those that have no cut links, because they all see the same network.
-    pub fn representative_sites(&self, sites: SiteMask) -> impl Iterator<Item = usize> + Clone {
+    pub(crate) fn representative_sites(&self, sites: SiteMask) -> impl Iterator<Item = usize> + Clone {
         let whole = iter_sites(sites).find(|place| self.cut_links[*place] == 0);
         iter_sites(sites).filter(move |place| self.cut_links[*place] != 0 || Some(*place) == whole)
     }
@@ -138,7 +138,7 @@ pub(in crate::survive) struct SurvivingWeight {
 }
 
 impl NodeWeights {
-    pub fn new(cluster: &Cluster, weight: impl Fn(&Member) -> u128) -> Self {
+    pub(crate) fn new(cluster: &Cluster, weight: impl Fn(&Member) -> u128) -> Self {
         let started = |node: &Member| (node.site_index(), if node.started { weight(node) } else { 0 });
         let nodes: Vec<_> = cluster.nodes.iter().map(started).collect();
         let mut before_failures = SurvivingWeight::default();
@@ -150,11 +150,11 @@ impl NodeWeights {
     }
 
     /// Gives weight 1 to the nodes that satisfy `test`, and 0 to the others.
-    pub fn from_predicate(cluster: &Cluster, test: impl Fn(&Member) -> bool) -> Self {
+    pub(crate) fn from_predicate(cluster: &Cluster, test: impl Fn(&Member) -> bool) -> Self {
         Self::new(cluster, |node| test(node).into())
     }
 
-    pub fn surviving(&self, failures: &FailureState) -> SurvivingWeight {
+    pub(crate) fn surviving(&self, failures: &FailureState) -> SurvivingWeight {
         let mut left = self.before_failures;
         left.live_sites &= !failures.failed_sites;
         for (place, weight) in failures.failed_nodes.iter().filter_map(|node| self.nodes.get(*node)) {
@@ -167,14 +167,14 @@ impl NodeWeights {
     }
 
     /// Returns the running nodes with nonzero weight, heaviest first.
-    pub fn heaviest_first(&self) -> Vec<usize> {
+    pub(crate) fn heaviest_first(&self) -> Vec<usize> {
         let mut nodes: Vec<usize> = (0..self.nodes.len()).filter(|node| self.nodes[*node].1 > 0).collect();
         nodes.sort_by_key(|node| u128::MAX - self.nodes[*node].1);
         nodes
     }
 
     /// Returns a smallest set of running nodes whose failure leaves a weight below `need`.
-    pub fn smallest_blocking_set(&self, need: u128) -> Vec<usize> {
+    pub(crate) fn smallest_blocking_set(&self, need: u128) -> Vec<usize> {
         let mut left = self.before_failures.total();
         let is_needed = |node: &usize| {
             let was_met = left >= need;
@@ -185,19 +185,19 @@ impl NodeWeights {
     }
 
     /// Returns a node's weight, or 0 if it is not running.
-    pub fn weight_of(&self, node: usize) -> u128 {
+    pub(crate) fn weight_of(&self, node: usize) -> u128 {
         self.nodes[node].1
     }
 }
 
 impl SurvivingWeight {
     /// Returns the surviving weight at the given sites.
-    pub fn sum(&self, sites: SiteMask) -> u128 {
+    pub(crate) fn sum(&self, sites: SiteMask) -> u128 {
         iter_sites(sites & self.live_sites).map(|place| self.weights[place]).sum()
     }
 
     /// Returns the surviving weight at all sites.
-    pub fn total(&self) -> u128 {
+    pub(crate) fn total(&self) -> u128 {
         self.sum(self.live_sites)
     }
 }

@@ -69,7 +69,7 @@ pub(in crate::survive) enum AvailabilityVerdict {
 }
 
 impl AvailabilityVerdict {
-    pub const fn capabilities(self, system: System) -> ClusterCapabilities {
+    pub(crate) const fn capabilities(self, system: System) -> ClusterCapabilities {
         use Answer::{Depends, No, Yes};
         let (elects, reads, writes) = match self {
             Self::Unavailable => (No, No, No),
@@ -94,16 +94,16 @@ impl AvailabilityVerdict {
     }
 
     /// Returns whether the cluster is certain to accept writes.
-    pub fn accepts_writes(self) -> bool {
+    pub(crate) fn accepts_writes(self) -> bool {
         self >= Self::SplitBrain
     }
 
     /// Merges the verdicts that differ only in where writes are accepted.
-    pub fn ignoring_location(self) -> Self {
+    pub(crate) fn ignoring_location(self) -> Self {
         if self >= Self::AvailableNearLeader { Self::Available } else { self }
     }
 
-    pub fn label(self, system: System) -> LocalizedText {
+    pub(crate) fn label(self, system: System) -> LocalizedText {
         match self {
             Self::Unavailable if system.service_kind() == ServiceKind::Quorum => words!("loses quorum"),
             Self::Unavailable => words!("stops"),
@@ -140,16 +140,16 @@ pub(in crate::survive) struct QuorumCount {
 
 impl QuorumCount {
     /// Creates a count that requires more than half of `total`.
-    pub const fn majority(available: u128, total: u128) -> Self {
+    pub(crate) const fn majority(available: u128, total: u128) -> Self {
         Self { available, total, required: total / 2 + 1 }
     }
 
-    pub const fn is_met(self) -> bool {
+    pub(crate) const fn is_met(self) -> bool {
         self.available >= self.required
     }
 
     /// Fills in `{who}`, `{have}`, `{all}` and `{need}`.
-    pub fn fill_template(self, who: LocalizedText, text: Text) -> LocalizedText {
+    pub(crate) fn fill_template(self, who: LocalizedText, text: Text) -> LocalizedText {
         LocalizedText::with(
             &text,
             &[("who", &who), ("have", &self.available), ("all", &self.total), ("need", &self.required)],
@@ -157,7 +157,7 @@ impl QuorumCount {
     }
 
     /// Returns the surplus over the required amount, which is negative if there is a shortfall.
-    pub const fn margin(self) -> i128 {
+    pub(crate) const fn margin(self) -> i128 {
         self.available as i128 - self.required as i128
     }
 }
@@ -184,7 +184,7 @@ pub(in crate::survive) struct RuleEvaluation {
 }
 
 impl RuleEvaluation {
-    pub const fn unavailable(tally: QuorumCount, explanation: ClauseFormatter) -> Self {
+    pub(crate) const fn unavailable(tally: QuorumCount, explanation: ClauseFormatter) -> Self {
         Self {
             verdict: AvailabilityVerdict::Unavailable,
             tally,
@@ -195,7 +195,7 @@ impl RuleEvaluation {
     }
 
     /// Creates a result in which writes are accepted at the sites that are in both `serving` and `live`.
-    pub const fn available_at(
+    pub(crate) const fn available_at(
         tally: QuorumCount,
         explanation: ClauseFormatter,
         serving: SiteMask,
@@ -211,7 +211,7 @@ impl RuleEvaluation {
 
     /// Creates a result in which a leader at one of the `able` sites would have a quorum, but a leader at site
     /// `from` would only have the votes in `tally`.
-    pub const fn depends_on_election(
+    pub(crate) const fn depends_on_election(
         tally: QuorumCount,
         explanation: ClauseFormatter,
         able: SiteMask,
@@ -228,7 +228,7 @@ impl RuleEvaluation {
 
     /// Returns the index of the node that this result assumes to be the leader, or `None` if the leader's location
     /// does not matter.
-    pub fn assumed_leader(&self, cluster: &Cluster, steps: &[FailureStep]) -> Option<usize> {
+    pub(crate) fn assumed_leader(&self, cluster: &Cluster, steps: &[FailureStep]) -> Option<usize> {
         let (place, failures) = (
             self.viewpoint_site.filter(|_| cluster.system.elects_leader())?,
             FailureState::from_steps(steps),
@@ -243,7 +243,7 @@ impl RuleEvaluation {
     }
 
     /// Explains the verdict in words.
-    pub fn explain(&self, cluster: &Cluster, steps: &[FailureStep]) -> LocalizedText {
+    pub(crate) fn explain(&self, cluster: &Cluster, steps: &[FailureStep]) -> LocalizedText {
         if self.tally.total == 0 && !cluster.has_running_voter() {
             return super::rule::describe_no_started_voter();
         }

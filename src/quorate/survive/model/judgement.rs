@@ -27,7 +27,7 @@ impl Cluster {
 
 impl ClusterAnalysis<'_> {
     /// Returns the result of [`Cluster::judge`], and the assumptions that prevent a verdict.
-    pub fn judge(&self, steps: &[FailureStep]) -> (Judgement, AssumptionMask) {
+    pub(crate) fn judge(&self, steps: &[FailureStep]) -> (Judgement, AssumptionMask) {
         if self.cluster.fails(self.rule.as_ref(), steps) {
             let applies = |scope| matches!(scope, AffectedResults::Everything);
             let doubts = self.find_decisive_assumptions(&applies, &|other| {

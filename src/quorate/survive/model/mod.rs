@@ -28,4 +28,5 @@ mod system;
 pub use cluster::{Cluster, InterSiteLatency, Member, System};
 pub use finding::{Answer, ClusterCapabilities};
 pub use loss::{FailedComponent, FailureStep};
-pub use system::{Attribute, NAME_MAX, NODES_MAX, OptionKind, OptionSpec, RACKS_MAX, SITES_MAX, STEPS_MAX};
+pub use system::{Attribute, OptionKind, OptionSpec, STEPS_MAX};
+pub(crate) use system::{NAME_MAX, NODES_MAX, RACKS_MAX, SITES_MAX};

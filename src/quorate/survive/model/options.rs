@@ -12,7 +12,7 @@ pub(in crate::survive) const fn declare_option(id: &'static str, kind: OptionKin
 pub(in crate::survive) struct OptionReader<'a>(pub &'a Cluster);
 
 impl OptionReader<'_> {
-    pub fn read<T>(
+    pub(crate) fn read<T>(
         &self,
         id: &str,
         default: T,
@@ -22,7 +22,7 @@ impl OptionReader<'_> {
         read(&JsonCursor::with_path(&format!("options.{id}"), value))
     }
 
-    pub fn number(&self, id: &str, default: u32, least: u32, most: u32) -> Result<u32, InputError> {
+    pub(crate) fn number(&self, id: &str, default: u32, least: u32, most: u32) -> Result<u32, InputError> {
         self.read(id, default, |place| {
             let number = read_u128(place, most.into()).ok().filter(|number| *number >= least.into());
             let refuse = || place.error(words!("a whole number from {least} to {most}", least, most));
@@ -30,11 +30,11 @@ impl OptionReader<'_> {
         })
     }
 
-    pub fn flag(&self, id: &str) -> Result<bool, InputError> {
+    pub(crate) fn flag(&self, id: &str) -> Result<bool, InputError> {
         self.read(id, false, parse_flag)
     }
 
-    pub fn choice(&self, id: &str) -> Result<&'static str, InputError> {
+    pub(crate) fn choice(&self, id: &str) -> Result<&'static str, InputError> {
         let option = self.0.system.options().iter().find(|option| option.id == id);
         let Some(OptionKind::Choice(choices)) = option.map(|option| option.kind) else { return Ok("") };
         self.read(id, 0, |place| place.read_choice(choices)).map(|index| choices[index])

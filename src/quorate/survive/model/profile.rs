@@ -77,7 +77,7 @@ pub(in crate::survive) struct SystemProfile {
 }
 
 impl SystemProfile {
-    pub const fn new(
+    pub(crate) const fn new(
         id: &'static str,
         name: &'static str,
         design: ReplicationDesign,

@@ -5,14 +5,14 @@ use super::{Member, System};
 use crate::quorum::Stake;
 
 /// The maximum number of nodes in any cluster. [`System::nodes_max`] gives the limit for a particular system.
-pub const NODES_MAX: usize = 1_000;
+pub(crate) const NODES_MAX: usize = 1_000;
 /// The maximum number of sites. Availability is computed exactly, and the cost doubles with each site that differs
 /// from the others.
-pub const SITES_MAX: usize = 16;
+pub(crate) const SITES_MAX: usize = 16;
 /// The maximum number of racks across all data centres.
-pub const RACKS_MAX: usize = 64;
+pub(crate) const RACKS_MAX: usize = 64;
 /// The maximum length of a node, site or rack name, in characters.
-pub const NAME_MAX: usize = 64;
+pub(crate) const NAME_MAX: usize = 64;
 /// The maximum number of failure steps in one query.
 pub const STEPS_MAX: usize = 1_000;
 
@@ -102,13 +102,13 @@ impl System {
 
     /// The maximum number of nodes in a cluster.
     #[must_use]
-    pub const fn nodes_max(self) -> usize {
+    pub(crate) const fn nodes_max(self) -> usize {
         self.profile().nodes_max
     }
 
     /// The maximum number of votes of a node.
     #[must_use]
-    pub const fn votes_max(self) -> Stake {
+    pub(crate) const fn votes_max(self) -> Stake {
         self.profile().votes_max
     }
 

@@ -41,7 +41,7 @@ pub(super) struct SimulationModel {
 }
 
 impl SimulationModel {
-    pub const fn new(build_scenario: BuildScenarioFn) -> Self {
+    pub(crate) const fn new(build_scenario: BuildScenarioFn) -> Self {
         Self {
             build_scenario,
             map_nodes: |cluster, _, _| NodeMapping::from_nodes((0..cluster.nodes.len()).collect()),

@@ -24,36 +24,36 @@ pub(in crate::survive) struct MergedController {
 }
 
 impl NodeMapping {
-    pub const fn from_nodes(nodes: Vec<usize>) -> Self {
+    pub(crate) const fn from_nodes(nodes: Vec<usize>) -> Self {
         Self { nodes, controller: None, setup_faults: Vec::new(), unmodelled_settings: Vec::new() }
     }
 
     /// The number of nodes in the run.
-    pub fn node_count(&self) -> usize {
+    pub(crate) fn node_count(&self) -> usize {
         self.nodes.len() + usize::from(self.controller.is_some())
     }
 
     /// The ID of a node of the cluster, if it is simulated.
-    pub fn simulated_id(&self, node: usize) -> Option<NodeId> {
+    pub(crate) fn simulated_id(&self, node: usize) -> Option<NodeId> {
         self.nodes.iter().position(|own| *own == node).map(NodeId::at)
     }
 
     /// The IDs of the simulated nodes that pass a test.
-    pub fn ids_where(&self, test: &dyn Fn(usize) -> bool) -> NodeSet {
+    pub(crate) fn ids_where(&self, test: &dyn Fn(usize) -> bool) -> NodeSet {
         NodeId::all(self.nodes.len()).filter(|id| test(self.nodes[id.index()])).collect()
     }
 
     /// Maps cluster node indices to simulator IDs, skipping nodes that are not simulated.
-    pub fn simulated_ids(&self, nodes: &[usize]) -> NodeSet {
+    pub(crate) fn simulated_ids(&self, nodes: &[usize]) -> NodeSet {
         self.ids_where(&|node| nodes.contains(&node))
     }
 
     /// Selects the values of the simulated nodes from a list with one value for each node of the cluster.
-    pub fn select_simulated<T: Clone>(&self, values: &[T]) -> Vec<T> {
+    pub(crate) fn select_simulated<T: Clone>(&self, values: &[T]) -> Vec<T> {
         self.nodes.iter().map(|node| values[*node].clone()).collect()
     }
 
-    pub fn arbiters(&self, cluster: &Cluster) -> NodeSet {
+    pub(crate) fn arbiters(&self, cluster: &Cluster) -> NodeSet {
         self.ids_where(&|node| cluster.nodes[node].arbiter)
     }
 }

@@ -20,7 +20,7 @@ pub(super) struct FailureCase<'a> {
 }
 
 impl FailureCase<'_> {
-    pub fn name(&self) -> LocalizedText {
+    pub(crate) fn name(&self) -> LocalizedText {
         if self.failed_domains.is_empty() {
             self.row.lost.clone()
         } else {

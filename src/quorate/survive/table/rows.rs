@@ -38,7 +38,7 @@ pub(in crate::survive) struct FailureDomain {
 
 impl FailureDomain {
     /// Returns the name to use in sentences, such as "rack a".
-    pub fn display_name(&self) -> LocalizedText {
+    pub(crate) fn display_name(&self) -> LocalizedText {
         match self.kind {
             FailureDomainKind::Node | FailureDomainKind::Site => phrases::untranslated(&self.name),
             FailureDomainKind::Rack => words!("rack {name}", name = self.name),
@@ -46,12 +46,12 @@ impl FailureDomain {
         }
     }
 
-    pub fn failure_step(&self) -> FailureStep {
+    pub(crate) fn failure_step(&self) -> FailureStep {
         FailureStep::lose(self.failed_components.clone())
     }
 
     /// Returns whether the failure of this domain implies the failure of the smaller domain `other`.
-    pub fn implies_failure_of(&self, other: &Self) -> bool {
+    pub(crate) fn implies_failure_of(&self, other: &Self) -> bool {
         match self.kind {
             FailureDomainKind::Site => other.sites.contains(&self.sites[0]),
             FailureDomainKind::Rack => {

@@ -31,7 +31,7 @@ pub enum FailureCategory {
 impl FailureCategory {
     /// Returns the heading of this section of the table.
     #[must_use]
-    pub const fn name(self) -> Text {
+    const fn name(self) -> Text {
         match self {
             Self::Nodes => text!("Nodes"),
             Self::Sites => text!("Sites"),

@@ -18,7 +18,7 @@ pub(super) struct ClusterWeaknesses {
 }
 
 impl ClusterWeaknesses {
-    pub fn analyze(rule: &dyn AvailabilityRule, units: &[FailureDomain]) -> Self {
+    pub(crate) fn analyze(rule: &dyn AvailabilityRule, units: &[FailureDomain]) -> Self {
         let stops = |step| !rule.evaluate(&[step]).verdict.accepts_writes();
         let fatal = |kind| {
             (0..units.len())
@@ -41,11 +41,11 @@ impl ClusterWeaknesses {
 
     /// Returns the number of simultaneous node crashes that the cluster always tolerates, or `None` if it already
     /// accepts no writes.
-    pub const fn crashes_tolerated(&self) -> Option<usize> {
+    pub(crate) const fn crashes_tolerated(&self) -> Option<usize> {
         self.smallest_fatal_node_set.len().checked_sub(1)
     }
 
-    pub fn describe(&self, rule: &dyn AvailabilityRule, units: &[FailureDomain]) -> LocalizedText {
+    pub(crate) fn describe(&self, rule: &dyn AvailabilityRule, units: &[FailureDomain]) -> LocalizedText {
         if self.crashes_tolerated().is_none() {
             return words!("Writes can already fail without any further failure.");
         }

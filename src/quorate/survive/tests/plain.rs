@@ -13,7 +13,7 @@ struct World<'a> {
 }
 
 /// Every subset.
-pub fn subsets(of: &[usize]) -> Vec<Nodes> {
+pub(crate) fn subsets(of: &[usize]) -> Vec<Nodes> {
     let subset = |bits: u32| (0..of.len()).filter(|bit| bits >> bit & 1 == 1).map(|bit| of[bit]).collect();
     (0..1 << of.len()).map(subset).collect()
 }
@@ -30,7 +30,7 @@ fn agreed(answers: &[bool]) -> Answer {
     }
 }
 
-pub fn writes(cluster: &Cluster, steps: &[FailureStep]) -> Answer {
+pub(crate) fn writes(cluster: &Cluster, steps: &[FailureStep]) -> Answer {
     let up = (0..cluster.nodes.len()).filter(|node| cluster.nodes[*node].started).collect();
     let mut worlds = vec![World { cluster, up, cut: Vec::new() }];
     for step in steps {

@@ -6,7 +6,7 @@ use std::process::{Child, Command, Stdio};
 use std::{fs, io};
 
 /// A process and its descendants, which are all killed when this value is dropped.
-pub struct Group {
+pub(crate) struct Group {
     pub leader: Child,
     /// A shell that kills the group when its standard input closes, which happens even if `quorate` is killed with
     /// SIGKILL.
@@ -14,7 +14,7 @@ pub struct Group {
 }
 
 impl Group {
-    pub fn spawn(command: &mut Command) -> io::Result<Self> {
+    pub(crate) fn spawn(command: &mut Command) -> io::Result<Self> {
         let leader = command.process_group(0).spawn()?;
         let mut shell = Command::new("/bin/sh");
         shell.args(["-c", "read line; kill -s KILL -- -$0", &leader.id().to_string()]).process_group(0);
@@ -22,12 +22,12 @@ impl Group {
         Ok(Self { leader, watchdog })
     }
 
-    pub fn set_paused(&self, is_paused: bool) {
+    pub(crate) fn set_paused(&self, is_paused: bool) {
         self.signal(if is_paused { Signal::STOP } else { Signal::CONT });
     }
 
     /// Asks all processes to shut down.
-    pub fn terminate(&self) {
+    pub(crate) fn terminate(&self) {
         self.signal(Signal::TERM);
     }
 
@@ -56,13 +56,13 @@ impl Drop for Group {
 }
 
 /// Adopts the daemons that nodes start, and kills them on drop.
-pub struct Reaper {
+pub(crate) struct Reaper {
     /// Child processes inherited from a shell that replaced itself with this command. They must not be killed.
     inherited_children: Vec<Pid>,
 }
 
 impl Reaper {
-    pub fn new() -> Self {
+    pub(crate) fn new() -> Self {
         #[cfg(target_os = "linux")]
         let _ = rustix::process::set_child_subreaper(Some(getpid()));
         Self { inherited_children: children(&process_table(), getpid()) }

@@ -4,21 +4,21 @@ use std::io;
 use std::process::{Child, Command};
 
 /// A process and its descendants, which are all killed when this value is dropped.
-pub struct Group {
+pub(crate) struct Group {
     pub leader: Child,
 }
 
 impl Group {
-    pub fn spawn(command: &mut Command) -> io::Result<Self> {
+    pub(crate) fn spawn(command: &mut Command) -> io::Result<Self> {
         Ok(Self { leader: command.spawn()? })
     }
 
     /// Does nothing and is never called, because processes cannot be paused on Windows. See [`super::CAN_PAUSE`].
-    pub fn set_paused(&self, _: bool) {}
+    pub(crate) fn set_paused(&self, _: bool) {}
 
     /// Does nothing and is never called, because Windows has no signal for a clean shutdown. See
     /// [`super::CAN_TERMINATE`].
-    pub fn terminate(&self) {}
+    pub(crate) fn terminate(&self) {}
 }
 
 impl Drop for Group {
@@ -28,10 +28,10 @@ impl Drop for Group {
     }
 }
 
-pub struct Reaper;
+pub(crate) struct Reaper;
 
 impl Reaper {
-    pub fn new() -> Self {
+    pub(crate) fn new() -> Self {
         Self
     }
 }

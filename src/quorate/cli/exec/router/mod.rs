@@ -76,7 +76,7 @@ pub(super) struct Router<'a> {
 
 impl<'a> Router<'a> {
     /// Starts the nodes.
-    pub fn start(config: &'a ExecConfig, launcher: &'a Launcher<'a>, lang: Lang) -> Result<Self, CliError> {
+    pub(crate) fn start(config: &'a ExecConfig, launcher: &'a Launcher<'a>, lang: Lang) -> Result<Self, CliError> {
         let (plan, nodes) = (&config.plan, config.roster.size);
         let mut router = Self {
             config,
@@ -104,7 +104,7 @@ impl<'a> Router<'a> {
     }
 
     /// Runs to the end, and kills the nodes.
-    pub fn run(
+    pub(crate) fn run(
         mut self,
         lines: &Receiver<NodeOutputLine>,
         interrupt: &SignalGuard,

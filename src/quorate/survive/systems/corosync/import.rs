@@ -308,7 +308,7 @@ fn infer_node_count(entries: &[ConfigEntry<'_>]) -> Result<usize, InputError> {
 
 impl Nodelist {
     /// Returns the nodes with their final IDs and names.
-    pub fn to_named_members(&self, report: &mut ImportReport) -> Vec<Member> {
+    pub(crate) fn to_named_members(&self, report: &mut ImportReport) -> Vec<Member> {
         let mut nodes = self.nodes.clone();
         // IDs are omitted if they equal the nodes' positions in the list.
         if self.ids.iter().zip(1..).any(|(&id, number)| self.public_id(id) != number) {

@@ -62,7 +62,7 @@ fn parse_tie_break_order(cluster: &Cluster, name: &str) -> Result<(Vec<usize>, b
 }
 
 impl VotequorumSettings {
-    pub fn from_cluster(cluster: &Cluster) -> Result<Self, InputError> {
+    pub(crate) fn from_cluster(cluster: &Cluster) -> Result<Self, InputError> {
         let ring = ring_nodes_by_id(cluster);
         if let Some(pair) = ring
             .windows(2)

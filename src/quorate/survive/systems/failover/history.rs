@@ -80,7 +80,7 @@ impl FailoverRule {
             .fold(NodeSet::EMPTY, NodeSet::or)
     }
 
-    pub fn connectivity_after(&self, damage: &FailureState) -> NodeConnectivity {
+    pub(crate) fn connectivity_after(&self, damage: &FailureState) -> NodeConnectivity {
         let running = nodes_where(&self.nodes, |node| {
             node.started && damage.failed_sites >> node.site_index() & 1 == 0
         });
@@ -198,7 +198,7 @@ impl FailoverRule {
 
     /// Returns the index of the primary at the start and after each failure step, assuming that the first eligible
     /// replica wins every promotion.
-    pub fn primary_by_step(&self, steps: &[FailureStep]) -> Vec<usize> {
+    pub(crate) fn primary_by_step(&self, steps: &[FailureStep]) -> Vec<usize> {
         self.transitions_by_step(steps).iter().map(|all| all[0].after.primary.index()).collect()
     }
 

@@ -96,7 +96,7 @@ pub(super) struct FailoverState {
 
 impl FailoverState {
     /// The state before any failure.
-    pub fn new(primary: NodeId, in_sync_replicas: NodeSet) -> Self {
+    pub(crate) fn new(primary: NodeId, in_sync_replicas: NodeSet) -> Self {
         Self {
             primary,
             in_sync_replicas,
@@ -110,7 +110,7 @@ impl FailoverState {
     }
 
     /// Returns whether two failover states are equal, ignoring the counts and text that only explain them.
-    pub fn is_equivalent_to(&self, other: &Self) -> bool {
+    pub(crate) fn is_equivalent_to(&self, other: &Self) -> bool {
         let key = |own: &Self| {
             (
                 own.primary,
@@ -124,7 +124,7 @@ impl FailoverState {
         key(self) == key(other)
     }
 
-    pub const fn with_verdict(
+    pub(crate) const fn with_verdict(
         &self,
         verdict: AvailabilityVerdict,
         tally: QuorumCount,
@@ -134,7 +134,7 @@ impl FailoverState {
     }
 
     /// Returns the next state with the same primary, which accepts writes if the tally meets its threshold.
-    pub const fn keep_primary(&self, tally: QuorumCount, clause: ClauseFormatter) -> Self {
+    pub(crate) const fn keep_primary(&self, tally: QuorumCount, clause: ClauseFormatter) -> Self {
         self.with_verdict(
             if tally.is_met() { AvailabilityVerdict::Available } else { AvailabilityVerdict::WritesBlocked },
             tally,
@@ -143,7 +143,7 @@ impl FailoverState {
     }
 
     /// Returns the next state with a new primary, which accepts writes if the tally meets its threshold.
-    pub const fn fail_over_to(&self, primary: NodeId, tally: QuorumCount, clause: ClauseFormatter) -> Self {
+    pub(crate) const fn fail_over_to(&self, primary: NodeId, tally: QuorumCount, clause: ClauseFormatter) -> Self {
         let verdict =
             if tally.is_met() { AvailabilityVerdict::FailsOver } else { AvailabilityVerdict::WritesBlocked };
         Self { primary, ..self.with_verdict(verdict, tally, clause) }

@@ -18,23 +18,23 @@ pub(in crate::survive) struct NodeConnectivity {
 }
 
 impl NodeConnectivity {
-    pub fn reachable_from(&self, node: NodeId) -> NodeSet {
+    pub(crate) fn reachable_from(&self, node: NodeId) -> NodeSet {
         self.reachable_by_node[node.index()]
     }
 
     /// Returns the other servers that `node` can reach.
-    pub fn reachable_replicas(&self, node: NodeId) -> NodeSet {
+    pub(crate) fn reachable_replicas(&self, node: NodeId) -> NodeSet {
         self.reachable_from(node).and(self.servers).minus(NodeSet::only(node))
     }
 
     /// Returns the candidate to promote, which is `promotion_winner` if eligible and otherwise the first. The
     /// analysis tries each server as the winner.
-    pub fn choose_new_primary(&self, candidates: NodeSet) -> Option<NodeId> {
+    pub(crate) fn choose_new_primary(&self, candidates: NodeSet) -> Option<NodeId> {
         self.promotion_winner.filter(|node| candidates.contains(*node)).or_else(|| candidates.iter().next())
     }
 
     /// Counts the arbiters that `arbiter` can reach, against the majority that it needs.
-    pub fn arbiter_votes(&self, arbiter: NodeId) -> QuorumCount {
+    pub(crate) fn arbiter_votes(&self, arbiter: NodeId) -> QuorumCount {
         QuorumCount::majority(
             self.reachable_from(arbiter).and(self.arbiters).len() as u128,
             self.arbiters.len() as u128,
@@ -43,7 +43,7 @@ impl NodeConnectivity {
 
     /// Returns each possible set of servers that can use the configuration store or controller quorum. The set
     /// depends on which member of that quorum is its leader.
-    pub fn possible_registered_servers(&self, forwards: bool) -> Vec<NodeSet> {
+    pub(crate) fn possible_registered_servers(&self, forwards: bool) -> Vec<NodeSet> {
         let leaders: NodeSet = self.arbiters.iter().filter(|own| self.arbiter_votes(*own).is_met()).collect();
         let served = |leader| {
             let members =
@@ -62,7 +62,7 @@ impl NodeConnectivity {
     }
 
     /// Compares a primary's replicas with the number that its writes need.
-    pub fn replica_tally(&self, replicas: NodeSet, need: u32) -> QuorumCount {
+    pub(crate) fn replica_tally(&self, replicas: NodeSet, need: u32) -> QuorumCount {
         tally_from_counts(replicas.len(), self.servers.len() - 1, need as usize)
     }
 }

@@ -25,7 +25,7 @@ impl FailoverRule {
 
     /// Describes how the failures affect nodes on shared machines and the arbiters' quorum, and what a lossless
     /// clean shutdown requires.
-    pub fn describe_side_effects(&self, steps: &[FailureStep]) -> LocalizedText {
+    pub(crate) fn describe_side_effects(&self, steps: &[FailureStep]) -> LocalizedText {
         let damage = FailureState::from_steps(steps);
         let (net, named) =
             (self.connectivity_after(&damage), [&damage.failed_nodes[..], &damage.isolated_nodes].concat());

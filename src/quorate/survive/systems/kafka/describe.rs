@@ -30,14 +30,14 @@ pub(super) struct Topic<'a> {
 
 impl<'a> Topic<'a> {
     /// Returns the comma-separated settings that follow `Configs:` in the topic's header.
-    pub fn configs(&self) -> impl Iterator<Item = &'a str> + use<'a> {
+    pub(crate) fn configs(&self) -> impl Iterator<Item = &'a str> + use<'a> {
         let text = self.header.and_then(|line| line.text.split_once("Configs:")).unwrap_or_default().1;
         let text = text.split("MarkedForDeletion").next().unwrap_or_default();
         text.split(',').map(str::trim).filter(|item| !item.is_empty())
     }
 
     /// Whether every partition is known to be listed.
-    pub fn lists_all_partitions(&self) -> bool {
+    pub(crate) fn lists_all_partitions(&self) -> bool {
         let count = self.header.and_then(|line| field_value(line, "PartitionCount:")?.parse::<usize>().ok());
         count.is_some_and(|count| count <= self.partitions.len())
     }

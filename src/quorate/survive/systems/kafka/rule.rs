@@ -40,14 +40,14 @@ pub(super) struct KafkaPartition {
 
 impl KafkaPartition {
     /// Creates a partition with a replica on every broker.
-    pub fn new(cluster: &Cluster) -> Result<Self, InputError> {
+    pub(crate) fn new(cluster: &Cluster) -> Result<Self, InputError> {
         let brokers = NodeId::all(cluster.nodes.len()).filter(|id| !cluster.nodes[id.index()].arbiter);
         Self::from_replicas(cluster, brokers.collect(), NodeSet::EMPTY, &OptionReader(cluster))
     }
 
     /// Resolves the replicas and settings of a partition that the cluster lists. Paths in errors are relative to
     /// the partition.
-    pub fn from_partition(cluster: &Cluster, partition: &TopicPartition) -> Result<Self, InputError> {
+    pub(crate) fn from_partition(cluster: &Cluster, partition: &TopicPartition) -> Result<Self, InputError> {
         let id = |name: &String| cluster.index_of(name).map(NodeId::at);
         JsonCursor::with_path("options", &partition.options.clone().into())
             .read_fields(&[MIN_ISR, UNCLEAN_ELECTION])?;
@@ -94,23 +94,23 @@ impl KafkaPartition {
     }
 
     /// Whether a write waits for the whole ISR.
-    pub fn waits_for_isr(&self) -> bool {
+    pub(crate) fn waits_for_isr(&self) -> bool {
         self.acks == "all"
     }
 
     /// The ISR size that a write needs.
-    pub fn required_isr_size(&self) -> usize {
+    pub(crate) fn required_isr_size(&self) -> usize {
         if self.waits_for_isr() { self.min_isr as usize } else { 1 }
     }
 
     /// Returns the indices of the partition's brokers, with the leader first and the others in order of preference.
-    pub fn brokers(&self) -> Vec<usize> {
+    pub(crate) fn brokers(&self) -> Vec<usize> {
         let followers = self.leader_preference.iter().copied().filter(|id| Some(*id) != self.leader);
         self.leader.into_iter().chain(followers).map(NodeId::index).collect()
     }
 
     /// The state before any failure.
-    pub fn initial_state(&self) -> FailoverState {
+    pub(crate) fn initial_state(&self) -> FailoverState {
         let primary = self.leader.unwrap_or(self.leader_preference[0]);
         FailoverState::new(primary, self.isr.minus(NodeSet::only(primary)))
     }

@@ -89,7 +89,7 @@ fn compute_partition_outcomes(
 }
 
 impl MultiPartitionRule {
-    pub fn new(cluster: &Cluster) -> Result<Self, InputError> {
+    pub(crate) fn new(cluster: &Cluster) -> Result<Self, InputError> {
         let machine = |node| {
             let all = cluster.colocated_nodes(node);
             let first = all

@@ -35,7 +35,7 @@ pub(super) struct MySqlFailover {
 }
 
 impl MySqlFailover {
-    pub fn new(cluster: &Cluster) -> Result<Self, InputError> {
+    pub(crate) fn new(cluster: &Cluster) -> Result<Self, InputError> {
         let options = OptionReader(cluster);
         let count = options.number(WAIT_FOR_REPLICA_COUNT, 1, 1, 100)?;
         let timeout_ms = options.number(TIMEOUT, DEFAULT_TIMEOUT_MS, 0, u32::MAX)?;

@@ -42,7 +42,7 @@ pub(super) struct PatroniFailover {
 }
 
 impl PatroniFailover {
-    pub fn new(cluster: &Cluster) -> Result<Self, InputError> {
+    pub(crate) fn new(cluster: &Cluster) -> Result<Self, InputError> {
         let (options, nodes) = (OptionReader(cluster), &cluster.nodes);
         let synchronous_mode = options.choice("synchronous_mode")?;
         let names = options.read(StandbyNames::OPTION, StandbyNames::default(), |place| {
@@ -85,13 +85,13 @@ impl PatroniFailover {
     }
 
     /// Whether a commit waits for a standby.
-    pub fn waits_for_standby(&self) -> bool {
+    fn waits_for_standby(&self) -> bool {
         (self.synchronous_mode != "off" || self.named_standbys_required > 0)
             && !["local", "off"].contains(&self.synchronous_commit)
     }
 
     /// The synchronous standbys of a primary, given the standbys that stream from it.
-    pub fn sync_standbys(&self, primary: NodeId, streaming: NodeSet) -> SyncStandbySet {
+    pub(crate) fn sync_standbys(&self, primary: NodeId, streaming: NodeSet) -> SyncStandbySet {
         if self.synchronous_mode == "off" {
             let tiers: Vec<NodeSet> = self.named_standbys.iter().map(|tier| tier.and(streaming)).collect();
             return SyncStandbySet::from_tiers(self.named_standbys_required, &tiers);

@@ -15,7 +15,7 @@ pub(super) struct SyncStandbySet {
 
 impl SyncStandbySet {
     /// Selects up to `count` standbys, preferring earlier tiers. Within a tier, any may be selected.
-    pub fn from_tiers(count: usize, tiers: &[NodeSet]) -> Self {
+    pub(crate) fn from_tiers(count: usize, tiers: &[NodeSet]) -> Self {
         let mut known_members = NodeSet::EMPTY;
         for tier in tiers {
             if known_members.len() == count {
@@ -32,7 +32,7 @@ impl SyncStandbySet {
 
     /// Returns the smallest number of synchronous standbys that can be in `nodes`, given that the set is only
     /// partly known.
-    pub fn min_overlap(self, nodes: NodeSet) -> usize {
+    pub(crate) fn min_overlap(self, nodes: NodeSet) -> usize {
         self.known_members
             .and(nodes)
             .len()
@@ -41,7 +41,7 @@ impl SyncStandbySet {
 
     /// Returns the largest number of synchronous standbys that can be in `nodes`, given that the set is only partly
     /// known.
-    pub fn max_overlap(self, nodes: NodeSet) -> usize {
+    pub(crate) fn max_overlap(self, nodes: NodeSet) -> usize {
         self.size - self.min_overlap(self.possible_members.minus(nodes))
     }
 }
@@ -56,9 +56,9 @@ pub(super) struct StandbyNames {
 }
 
 impl StandbyNames {
-    pub const OPTION: &str = "synchronous_standby_names";
+    pub(crate) const OPTION: &str = "synchronous_standby_names";
 
-    pub fn parse(text: &str) -> Option<Self> {
+    pub(crate) fn parse(text: &str) -> Option<Self> {
         let text = text.trim();
         if text.is_empty() {
             return Some(Self::default());
@@ -80,7 +80,7 @@ impl StandbyNames {
     }
 
     /// Formats the value in PostgreSQL's syntax.
-    pub fn to_postgres_syntax(&self) -> String {
+    pub(crate) fn to_postgres_syntax(&self) -> String {
         let is_plain = |name: &str| name.chars().all(|c| c.is_ascii_alphanumeric() || matches!(c, '_' | '*'));
         let quote = |name: &String| if is_plain(name) { name.clone() } else { format!("\"{name}\"") };
         let list = self.names.iter().map(quote).collect::<Vec<_>>().join(", ");
@@ -93,7 +93,7 @@ impl StandbyNames {
 
     /// Returns the nodes that match the standby names, grouped into tiers from most to least preferred. A name that
     /// matches no node is a standby that is not connected.
-    pub fn preference_tiers(&self, nodes: &[Member]) -> Vec<NodeSet> {
+    pub(crate) fn preference_tiers(&self, nodes: &[Member]) -> Vec<NodeSet> {
         let matching = |names: &[String]| {
             nodes_where(nodes, |node| {
                 names.iter().any(|name| name == "*" || name.eq_ignore_ascii_case(&node.name))

@@ -32,7 +32,7 @@ pub(super) struct RaftVariant {
 }
 
 impl RaftVariant {
-    pub const fn new(notes: fn(&Cluster) -> Vec<LocalizedText>) -> Self {
+    pub(crate) const fn new(notes: fn(&Cluster) -> Vec<LocalizedText>) -> Self {
         Self {
             learners_serve_clients: true,
             notes,

@@ -41,12 +41,12 @@ pub(super) struct RedisEntry<'a> {
 }
 
 impl RedisEntry<'_> {
-    pub fn value(&self) -> &str {
+    pub(crate) fn value(&self) -> &str {
         self.values.first().map_or("", String::as_str)
     }
 
     /// Returns the named subfield of an `INFO` value such as `ip=…,port=…`.
-    pub fn subfield(&self, name: &str) -> Option<&str> {
+    pub(crate) fn subfield(&self, name: &str) -> Option<&str> {
         self.value().split(',').find_map(|part| part.strip_prefix(name)?.strip_prefix('='))
     }
 }

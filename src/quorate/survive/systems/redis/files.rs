@@ -26,29 +26,29 @@ impl<'a> RedisConfigFile<'a> {
         self.directives.iter().rfind(|own| own.0 == key).map(|own| own.1)
     }
 
-    pub fn get(&self, key: &str) -> Option<&'a str> {
+    pub(crate) fn get(&self, key: &str) -> Option<&'a str> {
         self.directive_args(key)?.first().map(String::as_str)
     }
 
     /// Returns the remaining arguments of the last `key` directive whose first argument is `name`.
-    pub fn args_for_name(&self, key: &str, name: &str) -> Option<&'a [String]> {
+    pub(crate) fn args_for_name(&self, key: &str, name: &str) -> Option<&'a [String]> {
         let all = self.directives.iter().filter(|own| own.0 == key);
         all.filter_map(|own| own.1.split_first()).rfind(|own| own.0 == name).map(|own| own.1)
     }
 
-    pub fn is_loopback_only(&self) -> bool {
+    pub(crate) fn is_loopback_only(&self) -> bool {
         let is_local = |host: &String| RedisAddress::new(host.trim_start_matches('-'), "").is_local();
         self.directive_args("bind").is_some_and(|hosts| hosts.iter().all(is_local))
     }
 
     /// Whether this is a whole `redis.conf` and not an excerpt, so that absent settings have their defaults.
-    pub fn is_full_redis_conf(&self) -> bool {
+    pub(crate) fn is_full_redis_conf(&self) -> bool {
         self.role == Some(RedisRole::Server)
             && self.directives.iter().any(|own| matches_word_list(own.0, "bind port dir"))
     }
 
     /// Returns the address at which other processes reach this file's process, if it is known.
-    pub fn address(&self) -> Option<RedisAddress> {
+    pub(crate) fn address(&self) -> Option<RedisAddress> {
         let bound =
             self.directive_args("bind").unwrap_or_default().iter().map(|host| host.trim_start_matches('-'));
         let (local, public): (Vec<_>, Vec<_>) =

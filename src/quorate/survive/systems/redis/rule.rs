@@ -33,7 +33,7 @@ pub(super) struct RedisFailover {
 }
 
 impl RedisFailover {
-    pub fn new(cluster: &Cluster) -> Result<Self, InputError> {
+    pub(crate) fn new(cluster: &Cluster) -> Result<Self, InputError> {
         let options = OptionReader(cluster);
         let sentinel_count = cluster.nodes.iter().filter(|node| node.arbiter).count() as u32;
         let max_lag_s = options.number("min-replicas-max-lag", DEFAULT_MAX_LAG_S, 0, u32::MAX)?;

@@ -17,12 +17,12 @@ pub(super) struct RedisAddress {
 }
 
 impl RedisAddress {
-    pub fn new(host: &str, port: &str) -> Self {
+    pub(crate) fn new(host: &str, port: &str) -> Self {
         let host = if ["localhost", "::1"].contains(&host) { "127.0.0.1" } else { host };
         Self { host: host.into(), port: port.into() }
     }
 
-    pub fn is_local(&self) -> bool {
+    pub(crate) fn is_local(&self) -> bool {
         self.host == "127.0.0.1"
     }
 }
@@ -59,7 +59,7 @@ impl RedisProcessList {
     }
 
     /// Returns the process at `address`, adding it if it is new.
-    pub fn get_or_insert(&mut self, address: RedisAddress) -> &mut RedisProcess {
+    pub(crate) fn get_or_insert(&mut self, address: RedisAddress) -> &mut RedisProcess {
         let index = self.find(&address).unwrap_or_else(|| {
             self.list.truncate(LISTED_MAX);
             self.list.push(RedisProcess { address: Some(address), ..RedisProcess::default() });
@@ -68,7 +68,7 @@ impl RedisProcessList {
         &mut self.list[index]
     }
 
-    pub fn record_reported_count(&mut self, count: usize) {
+    pub(crate) fn record_reported_count(&mut self, count: usize) {
         self.reported_count = self.reported_count.max(Some(count.min(LISTED_MAX)));
     }
 
@@ -99,7 +99,7 @@ pub(super) struct RedisTopology {
 
 impl RedisTopology {
     /// Adds the processes that these configuration files belong to.
-    pub fn add_processes_from_files(&mut self, files: &[RedisConfigFile<'_>], report: &mut ImportReport) {
+    pub(crate) fn add_processes_from_files(&mut self, files: &[RedisConfigFile<'_>], report: &mut ImportReport) {
         // `INFO` may contradict the other sources about who replicates from whom.
         let is_primary = |own: &RedisProcess| own.address.as_ref() == self.primary_addresses.first();
         let is_queried = |own: &RedisProcess| !is_primary(own) && own.address == self.queried_primary;
@@ -199,7 +199,7 @@ impl RedisTopology {
         }
     }
 
-    pub fn into_cluster(mut self, quorum: usize, report: &mut ImportReport) -> Cluster {
+    pub(crate) fn into_cluster(mut self, quorum: usize, report: &mut ImportReport) -> Cluster {
         self.add_implied_processes(quorum, report);
         // The sentinel that replied does not report its own state.
         if self.replicas.unknown_status_count() > 0 || self.sentinels.unknown_status_count() > 1 {

@@ -30,7 +30,7 @@ pub(super) struct YamlSetting<'a> {
 }
 
 impl YamlSetting<'_> {
-    pub fn unquoted_value(&self) -> &str {
+    pub(crate) fn unquoted_value(&self) -> &str {
         yaml::unquoted(&self.value)
     }
 }
@@ -42,11 +42,11 @@ pub(super) struct PatroniConfigFile<'a> {
 }
 
 impl<'a> PatroniConfigFile<'a> {
-    pub fn get(&self, path: &str) -> Option<&YamlSetting<'a>> {
+    pub(crate) fn get(&self, path: &str) -> Option<&YamlSetting<'a>> {
         self.settings.iter().rfind(|own| own.path == path)
     }
 
-    pub fn value_at(&self, path: &str) -> &str {
+    pub(crate) fn value_at(&self, path: &str) -> &str {
         self.get(path).map_or("", YamlSetting::unquoted_value)
     }
 

@@ -18,15 +18,15 @@ pub(super) struct PatronictlRow<'a> {
 }
 
 impl PatronictlRow<'_> {
-    pub fn get(&self, column: &str) -> &str {
+    pub(crate) fn get(&self, column: &str) -> &str {
         self.cells.iter().find(|(name, _)| name == column).map_or("", |(_, value)| value)
     }
 
-    pub fn name(&self) -> &str {
+    pub(crate) fn name(&self) -> &str {
         self.get("Member").trim_start_matches(['+', ' '])
     }
 
-    pub fn tag(&self, name: &str) -> Option<&str> {
+    pub(crate) fn tag(&self, name: &str) -> Option<&str> {
         let cells = self.cells.iter().filter(|(column, _)| column == "Tags");
         cells
             .flat_map(|(_, cell)| yaml::parse_flow_mapping(cell))
@@ -35,7 +35,7 @@ impl PatronictlRow<'_> {
     }
 
     /// The smaller of the receive lag and the replay lag, which is the one that counts in a failover.
-    pub fn lag_mb(&self) -> Option<u32> {
+    pub(crate) fn lag_mb(&self) -> Option<u32> {
         let cells = self.cells.iter().filter(|(column, _)| column.contains("Lag"));
         cells.filter_map(|(_, cell)| cell.trim_end_matches(".0").parse().ok()).min()
     }

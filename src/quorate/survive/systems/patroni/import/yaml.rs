@@ -120,7 +120,7 @@ pub(super) fn parse_blocks(text: &str) -> Vec<TopLevelBlock<'_>> {
 
 impl YamlEntry<'_> {
     /// Calls `visit` with the dotted path and the value of this entry, or of each entry in its flow mapping.
-    pub fn flatten(&self, visit: &mut dyn FnMut(String, &str)) {
+    pub(crate) fn flatten(&self, visit: &mut dyn FnMut(String, &str)) {
         let mut pending = vec![(self.path.clone(), self.value.as_str())];
         while let Some((path, value)) = pending.pop() {
             let inner = if value.starts_with('{') && path.len() < DEPTH_MAX {
