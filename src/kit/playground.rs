@@ -38,7 +38,6 @@ impl Playground {
 
     /// Runs the program. A native build runs the `quorate` CLI with two extra subcommands, `serve` and `build`.
     /// These compile the same program to WebAssembly, where this function starts the web playground.
-    #[must_use]
     pub fn run(self) -> ExitCode {
         #[cfg(target_arch = "wasm32")]
         {

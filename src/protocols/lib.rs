@@ -8,29 +8,28 @@ pub mod catalogue;
 #[cfg(test)]
 mod disk_tests;
 mod inside;
- mod locking;
+mod locking;
 mod papers;
 mod redirects;
 #[cfg(test)]
 pub(crate) mod rig;
 
 // The protocols. The list in `catalogue/mod.rs` puts them into the menus.
- mod abd;
+mod abd;
 pub mod average;
- mod caspaxos;
- mod commit;
- mod dynamic_voting;
-#[doc(hidden)]
+mod caspaxos;
+mod commit;
+mod dynamic_voting;
 pub mod failover;
- mod lock_service;
- mod majority_lock;
- mod multi_paxos;
+mod lock_service;
+mod majority_lock;
+mod multi_paxos;
 pub mod paxos;
- mod pbft;
- mod primary_backup;
+mod pbft;
+mod primary_backup;
 pub mod raft;
- mod replicated_commit;
+mod replicated_commit;
 pub mod tendermint;
- mod versions;
- mod vote;
- mod zab;
+pub mod versions;
+mod vote;
+mod zab;

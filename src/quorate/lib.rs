@@ -7,7 +7,6 @@
 //! packages `quorate-lab` and `quorate-protocols`. `docs/ARCHITECTURE.md` describes the layers.
 
 pub mod ask;
-#[doc(hidden)]
 pub mod cause;
 pub mod class;
 #[cfg(feature = "cli")]
@@ -16,29 +15,22 @@ pub mod compare;
 pub mod course;
 mod diagnosis;
 pub mod draw;
-#[doc(hidden)]
 pub mod explain;
-#[doc(hidden)]
 pub mod figure;
 pub mod history;
-#[doc(hidden)]
 pub mod lookup;
-#[doc(hidden)]
 pub mod rounds;
 pub mod scenario;
 pub mod script;
 pub mod search;
 pub mod session;
-#[doc(hidden)]
 pub mod status;
 pub mod survive;
 pub mod sweep;
 pub mod task;
 pub mod tell;
-#[doc(hidden)]
 pub mod verdict;
 pub mod view;
-#[doc(hidden)]
 pub mod wording;
 
 pub use quorate_lab::{check, explore, machines, model, quorum, sim};

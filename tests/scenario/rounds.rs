@@ -163,7 +163,10 @@ fn assert_answers(run: &dyn SimulatedRun, all: &Rounds, round: &Round, place: &s
                 vanishes(voter, &[LossReason::Chance, LossReason::Broken, LossReason::Hand])
             }
             VoterResponse::No => replies(MessageRole::Refusal) || round.is_all_to_all(),
-            VoterResponse::Yes | VoterResponse::Late | VoterResponse::Waiting | _ => true,
+            VoterResponse::Yes
+            | VoterResponse::Late
+            | VoterResponse::Waiting
+            | VoterResponse::DiskStalled => true,
         };
         assert!(holds, "{voter} is {answer:?}: {place}");
     }

@@ -38,14 +38,14 @@ fn a_twin_runs_the_script_and_a_lie_changes_its_body() {
 fn an_edit_keeps_the_moment_and_the_interventions_that_still_have_a_message() {
     let original = with_a_drop(json!([]));
     let mut session = Session::new(original.clone(), Some(Time::ms(7)));
-    let set_script = |session: &mut Session, source: String| session.perform(Edit::Script(source).into());
-    set_script(&mut session, format!("const other = {{type: 'first'}};\n{GREETS}")).expect("a short source");
+    let script = |source: String| Edit::Script(source).into();
+    session.perform(script(format!("const other = {{type: 'first'}};\n{GREETS}"))).expect("a short source");
     assert!(lines(&*finished(session.scenario())).iter().any(|line| line.ends_with("hello #1 dropped")));
-    let result = set_script(&mut session, GREETS.replace("hello", "hi"));
+    let result = session.perform(script(GREETS.replace("hello", "hi")));
     assert_eq!((session.scenario().manual_actions.len(), result), (0, Ok(Applied::RemovedActions(1))));
-    set_script(&mut session, format!("{GREETS};")).expect("a short source");
+    session.perform(script(format!("{GREETS};"))).expect("a short source");
     assert_eq!(session.scenario().manual_actions, original.manual_actions, "they come back with the name");
-    let result = set_script(&mut session, " ".repeat(70_000));
+    let result = session.perform(script(" ".repeat(70_000)));
     assert!(matches!(&result, Err(Rejected::Invalid(error)) if error.path == "script"), "{result:?}");
     assert_eq!(session.playhead_target(), Time::ms(7));
     session.apply(History::Undo);

@@ -4,7 +4,7 @@ use quorate::ask::Run;
 use quorate::model::{NodeId, NodeSet, Time};
 use quorate::scenario::{Scenario, from_json};
 use quorate::sim::RecordKind;
-use quorate::view::{LaneHistory, leader_bars, visible_leader_bars};
+use quorate::view::LaneHistory;
 
 fn raft(fields: &str) -> Scenario {
     from_json(&format!(r#"{{"version": 1, "protocol": "raft", {fields}}}"#)).expect("a scenario")
@@ -33,7 +33,6 @@ fn lanes_are_the_same_when_read_in_pieces() {
         assert_eq!(pieces.lane(node, Time(0), run.end()), whole.lane(node, Time(0), run.end()));
     }
     assert_eq!(pieces.decided(Time(0), run.end()), whole.decided(Time(0), run.end()));
-    assert_eq!(visible_leader_bars(&pieces, run.spec()), leader_bars(&whole, run.spec()));
 }
 
 #[test]

@@ -10,7 +10,7 @@ use std::hash::Hasher;
 use std::rc::Rc;
 
 pub(super) fn guarded_properties<P: Listed>() -> Vec<Box<dyn Property>> {
-    let mut all: Vec<Box<dyn Property>> = vec![Box::new(WellBehaved::default())];
+    let mut all: Vec<Box<dyn Property>> = vec![Box::new(WellBehaved)];
     for property in (P::DETAILS.properties)() {
         all.push(Box::new(GuardedProperty { description: property.word(), property: Some(property) }));
     }

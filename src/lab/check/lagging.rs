@@ -33,7 +33,6 @@ pub fn first_stuck_deadline(run: &dyn SimulatedRun) -> Option<&MissedDeadline> {
 /// overdue at the end, that lagging nodes are not the only reason, and that the cluster does not recover if the run
 /// continues. If timers only fire manually, no node or client can retry, so a missed deadline only counts if the
 /// quorum is permanently lost.
-#[doc(hidden)]
 #[must_use]
 pub fn is_stuck(run: &dyn SimulatedRun, missed: &MissedDeadline) -> bool {
     let last = run.overdue().iter().find(|last| last.property == missed.property);
@@ -62,13 +61,6 @@ pub fn cut_off_at_end(run: &dyn SimulatedRun) -> NodeSet {
     let inside: NodeSet = NodeId::all(nodes).filter(|node| reaches_quorum(run, *node, end)).collect();
     let outside = NodeSet::full(nodes).minus(inside).minus(run.rule().liars());
     outside.iter().filter(|node| is_up(run, *node, end) && !inside.is_empty()).collect()
-}
-
-/// Returns whether the cluster is stuck at the end of a finished run, even if no deadline has passed yet. This is
-/// determined by continuing a copy of the run.
-#[must_use]
-pub(crate) fn ends_without_service(run: &dyn SimulatedRun) -> bool {
-    ServiceStatus::of(run) == ServiceStatus::Stuck
 }
 
 /// Returns the 1-based number of the client that missed a deadline and the node where it is located, if that node

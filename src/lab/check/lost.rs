@@ -7,7 +7,6 @@ use crate::sim::Operation;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The id of the property that no acknowledged write is lost when a replica is promoted.
-#[doc(hidden)]
 pub const WRITES_KEPT: &str = "writes-kept";
 
 /// An arena of sets of written values, with structural sharing. A set is identified by its index. Set 0 is empty,

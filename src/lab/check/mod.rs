@@ -61,21 +61,16 @@ pub use chosen_stable::ChosenStable;
 pub use commit_agreement::{COMMIT_AGREEMENT, CommitAgreement};
 pub use coverage::{ClientAnswered, CompetingBallots, CoveragePoint, KnownToAll, LeaderReplaced};
 pub use election_safety::ElectionSafety;
-pub(crate) use election_safety::ELECTION_SAFETY;
 pub use goals::{Eventually, Goals, RecoveryPhase, Sometimes, TooShortTimeout, WaitState};
-pub use lagging::{all_lagging_nodes, cut_off_at_end, first_stuck_deadline, is_stuck, lagging_nodes, stranded_client};
-pub(crate) use lagging::ends_without_service;
+pub use lagging::{
+    all_lagging_nodes, cut_off_at_end, first_stuck_deadline, is_stuck, lagging_nodes, stranded_client,
+};
 pub use leader_append_only::LeaderAppendOnly;
-pub(crate) use leader_append_only::LEADER_APPEND_ONLY;
 pub use leader_completeness::LeaderCompleteness;
-pub(crate) use leader_completeness::LEADER_COMPLETENESS;
 pub use leases::{LeaseExclusion, NoLateWrites};
-pub(crate) use leases::{LEASE_EXCLUSION, NO_LATE_WRITES};
 pub use lock_granted::LockGranted;
 pub use log_matching::LogMatching;
-pub(crate) use log_matching::LOG_MATCHING;
 pub use lost::{WRITES_KEPT, find_lost_writes};
-#[doc(hidden)]
 pub use monitor::resume;
 pub use monitor::{LINEARIZABLE, Monitor};
 pub use mutual_exclusion::{MUTUAL_EXCLUSION, MutualExclusion};
@@ -87,7 +82,6 @@ pub use no_starvation::NoStarvation;
 pub use p2c::P2c;
 pub use participants_decide::AllParticipantsDecide;
 pub use serializable::Serializable;
-#[doc(hidden)]
 pub use service::{ServiceStatus, shards, writes_end_time};
 pub use stale_read::StaleRead;
 pub use stall_cause::ProgressRequirements;

@@ -523,8 +523,9 @@ impl Observer for Monitor {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::check::election_safety::ELECTION_SAFETY;
     use crate::check::stage::{FakeCluster, TEST_REQUIREMENTS};
-    use crate::check::{CoveragePoint, ELECTION_SAFETY, ElectionSafety, TimelyElection};
+    use crate::check::{CoveragePoint, ElectionSafety, TimelyElection};
     use std::rc::Rc;
 
     fn monitor(from: u64) -> Monitor {

@@ -16,7 +16,6 @@ pub(super) struct TransactionVotes {
     pub(super) is_failure_suspected: bool,
 }
 
-/// The votes on all transactions.
 #[derive(Clone, Debug, Default, Hash)]
 pub(super) struct TransactionVoteTracker {
     votes_by_transaction: BTreeMap<Ballot, TransactionVotes>,

@@ -115,7 +115,7 @@ impl FakeCluster {
     }
 
     /// Sets the lock that a node waits for.
-    pub(crate) fn waits(&mut self, node: u8, key: Option<Key>) {
+    pub fn waits(&mut self, node: u8, key: Option<Key>) {
         self.nodes[usize::from(node)].awaited_lock = key;
     }
 
@@ -125,7 +125,7 @@ impl FakeCluster {
     }
 
     /// Sets the last access to the resource that a node stores.
-    pub(crate) fn access(&mut self, node: u8, access: ResourceAccess) {
+    pub fn access(&mut self, node: u8, access: ResourceAccess) {
         self.nodes[usize::from(node)].last_access = Some(access);
     }
 
@@ -135,7 +135,7 @@ impl FakeCluster {
     }
 
     /// Makes a node prepared for a transaction with these participants.
-    pub(crate) fn prepares(&mut self, node: u8, id: Ballot, parties: NodeSet) {
+    pub fn prepares(&mut self, node: u8, id: Ballot, parties: NodeSet) {
         let prepared = Transaction {
             id,
             command: command(id.bits()),
@@ -149,12 +149,12 @@ impl FakeCluster {
     }
 
     /// Sets the transactions that a node has advanced because it suspects a failure.
-    pub(crate) fn suspects(&mut self, node: u8, about: &[Ballot]) {
+    pub fn suspects(&mut self, node: u8, about: &[Ballot]) {
         self.nodes[usize::from(node)].suspected_transactions = about.to_vec();
     }
 
     /// Sets the registers of a node's shard.
-    pub(crate) fn stores(&mut self, node: u8, stored: &[StoredRegister]) {
+    pub fn stores(&mut self, node: u8, stored: &[StoredRegister]) {
         self.nodes[usize::from(node)].shard_registers = stored.to_vec();
     }
 

@@ -184,8 +184,7 @@ impl Eventually for TimelyReplies {
         let is_outside = !(0..rule.phases()).all(|phase| rule.is_quorum(phase, side));
         let leader = side.iter().find(|node| is_outside && nodes.inspect(*node).leads);
         // If other requests get replies, the cause is that this request's target is cut off from the quorum.
-        let asked =
-            Some(asked).filter(|_| self.only_target_replies || is_outside && self.last_reply_at > called);
+        let asked = (self.only_target_replies || is_outside && self.last_reply_at > called).then_some(asked);
         let replicas = self.ring.as_ref().zip(op.key()).map(|(ring, key)| ring.of(key));
         let replicas =
             replicas.map(|of| (of.keepers.iter().copied().collect::<NodeSet>(), of.under(nodes.rule())));

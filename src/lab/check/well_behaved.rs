@@ -7,7 +7,6 @@ use crate::sim::{Nodes, ObservedStep};
 /// Reports a [defect](crate::model::Inspection::defect), such as a panic or an infinite loop, that was caught in a
 /// node's code.
 #[derive(Clone, Debug, Default, Hash)]
-#[non_exhaustive]
 pub struct WellBehaved;
 
 impl Property for WellBehaved {

@@ -277,12 +277,6 @@ impl Explorer {
         }
     }
 
-    /// The system that is explored.
-    #[must_use]
-    fn system(&self) -> &dyn System {
-        self.system.as_ref()
-    }
-
     /// The properties that are checked.
     #[must_use]
     pub fn properties(&self) -> &[StateProperty] {

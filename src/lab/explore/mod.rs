@@ -64,6 +64,4 @@ pub use error::ExploreError;
 pub use explorer::{Counts, ExplorationStatus, ExploredStep, Explorer, Limits, PropertyDiscovery};
 pub use models::{MODELS, Specification, model};
 pub use quorums::Quorums;
-pub(crate) use quorums::SETS_MAX;
 pub use system::{Action, Expect, StateProperty, SuccessorBuffer, Symmetry, System};
-pub(crate) use system::PROPERTIES_MAX;

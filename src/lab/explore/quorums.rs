@@ -29,14 +29,6 @@ impl Quorums {
         Self::from_sets((1..all).filter(|set| enough(*set) && least(*set)).collect())
     }
 
-    /// All minimal majorities.
-    ///
-    /// # Errors
-    /// Returns an error if there are more than [`SETS_MAX`] majorities.
-    fn majorities(acceptors: usize) -> Result<Self, ExploreError> {
-        Self::weighted(&vec![1; acceptors], acceptors as u32 / 2 + 1)
-    }
-
     /// Parses a quorum system written as `{{a1,a2},{a3,a4}}`.
     ///
     /// # Errors
@@ -118,7 +110,7 @@ mod tests {
 
     #[test]
     fn majorities_are_the_smallest_ones() {
-        assert_eq!(Quorums::majorities(3).map(|q| q.sets().to_vec()), Ok(vec![0b011, 0b101, 0b110]));
+        assert_eq!(Quorums::weighted(&[1; 3], 2).map(|q| q.sets().to_vec()), Ok(vec![0b011, 0b101, 0b110]));
         assert_eq!(Quorums::weighted(&[3, 1, 1, 1], 4).map(|q| q.sets().to_vec()), Ok(vec![3, 5, 9]));
         assert_eq!(Quorums::weighted(&[1, 1], 3), Err(ExploreError::NoQuorum));
     }

@@ -13,7 +13,6 @@ mod sessions;
 mod shard;
 
 pub use kv::Kv;
-pub(crate) use kv::VERSIONS_KEPT;
 pub use locks::{Lock, Locks};
 pub use machine::{LogClock, MACHINE, Machine, MachineChoice, MachineKind, MachineSetup};
 pub use namespace::{FileSystemItem, Namespace};

@@ -438,7 +438,6 @@ impl RuleSpec {
 
     /// Like `sentence`, but replaces the named arguments with the operations in `commands`. This is needed because
     /// an argument can only hold a written value, which other operations lack.
-    #[doc(hidden)]
     #[must_use]
     pub fn describe_with_commands(
         &self,

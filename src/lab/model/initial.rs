@@ -4,7 +4,6 @@ use super::{Command, Index, Key, NodeId, Op, Term, Value};
 
 /// The starting state of one node. A protocol ignores the fields that do not apply to it.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
-#[non_exhaustive]
 pub struct InitialNode {
     /// The node's term, or the round of the ballot that it has promised.
     pub term: Term,

@@ -68,7 +68,6 @@ impl InternedText {
 }
 
 /// Whether a character controls a terminal (C0, C1), breaks a line, or sets its direction.
-#[doc(hidden)]
 #[must_use]
 pub const fn is_control(c: char) -> bool {
     matches!(c, '\0'..' ' | '\u{7f}'..='\u{9f}' | '\u{61c}' | '\u{200e}' | '\u{200f}' | '\u{2028}'..='\u{202e}' | '\u{2066}'..='\u{2069}')

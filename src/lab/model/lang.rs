@@ -243,7 +243,6 @@ const fn translated(lines: &[&'static str], name: &str) -> &'static str {
 
 /// Returns the length of the name in each `name = translation` line of a language file, measured up to the first
 /// separator.
-#[doc(hidden)]
 #[must_use]
 pub const fn name_lengths<const N: usize>(lines: &[&str]) -> [usize; N] {
     let (mut lengths, mut index) = ([0; N], 0);
@@ -261,7 +260,6 @@ pub const fn name_lengths<const N: usize>(lines: &[&str]) -> [usize; N] {
 }
 
 /// A faster version of [`translated`] that first tries the lines whose [`name_lengths`] match.
-#[doc(hidden)]
 #[must_use]
 pub const fn find_translation(lines: &[&'static str], mut lengths: &[usize], name: &str) -> &'static str {
     let wanted = name.len();

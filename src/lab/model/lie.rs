@@ -8,7 +8,6 @@ use std::sync::Arc;
 
 /// A false message or reply from a Byzantine node or its twin, which is a second instance with the same identity.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-#[non_exhaustive]
 pub enum Lie {
     /// One message is altered as it is sent.
     Message {
@@ -150,7 +149,6 @@ impl<T: Forge + Clone> Forge for Arc<[T]> {
 
 /// Wraps a message field of any type for `variants!`. Method resolution picks the inherent method if the type can
 /// be forged, and falls back to [`Unforgeable`] otherwise.
-#[doc(hidden)]
 pub struct FieldToForge<'a, T>(pub &'a mut T);
 
 impl<T: Forge> FieldToForge<'_, T> {
@@ -161,7 +159,6 @@ impl<T: Forge> FieldToForge<'_, T> {
 }
 
 /// The fallback for a [`FieldToForge`] whose type cannot be forged.
-#[doc(hidden)]
 pub trait Unforgeable: Sized {
     /// Returns false and leaves the message field unchanged, because its type cannot be forged.
     fn changed(self, _how: Forgery) -> bool {

@@ -4,7 +4,6 @@
 use super::{Key, Op, Outcome, Value};
 
 /// The original text of each key and value, indexed by number. Those that are not listed are displayed as letters.
-#[doc(hidden)]
 #[derive(Clone, Debug, Default)]
 pub struct KeyValueLiterals {
     /// The original keys, which replace `x`, `y` and so on.

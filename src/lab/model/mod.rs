@@ -16,12 +16,10 @@ mod initial;
 mod inspection;
 mod interned_text;
 pub mod lang;
-#[doc(hidden)]
 pub mod late;
 pub mod lie;
 mod literals;
 mod log;
-#[doc(hidden)]
 pub mod mvcc;
 mod names;
 mod operation;
@@ -30,12 +28,10 @@ pub mod picture;
 mod prediction;
 mod property_status;
 mod protocol;
-#[doc(hidden)]
 pub mod rounds;
 mod rule;
 mod settings;
 mod signed;
-#[doc(hidden)]
 pub mod sliced;
 mod spec;
 mod time;
@@ -50,10 +46,8 @@ mod write_path;
 pub use crate::{languages, said, translations};
 pub use ballot::Ballot;
 pub use cell::{CellState, StateCell};
-#[doc(hidden)]
 pub use compact_sort::CompactSort;
 pub use expr::Expr;
-#[doc(hidden)]
 pub use facts::join_with_and;
 pub use facts::{
     Arg, ArgKind, DISPLAYED_VECTOR_ENTRIES_MAX, Fact, Milli, NoticeLevel, Packed, RuleSpec, fill_template,
@@ -62,20 +56,17 @@ pub use facts::{
 pub use fingerprint::Fingerprint;
 pub use ids::{NODES_MAX, NodeId, NodeSet};
 pub use index::Index;
-#[doc(hidden)]
 pub use initial::InitialNode;
 pub use inspection::{
     Inspection, InspectorField, Lease, Mass, QuorumProgress, RegisterVersion, ResourceAccess,
 };
 pub use interned_text::InternedText;
-#[doc(hidden)]
 pub use interned_text::is_control;
 pub use lang::{Lang, LocalizedDisplay, Punctuation, Text};
 pub use lie::{Forge, Forgery, Lie};
 pub use literals::KeyValueLiterals;
 pub use log::{Entry, EntryId, Log, LogBase, Term};
 pub use names::Names;
-#[doc(hidden)]
 pub use names::{Alias, AliasScope};
 pub use operation::{ClientId, ClientOperation, Command, Key, Op, Outcome, RequestId, Value};
 pub use prediction::PredictedMetric;
@@ -84,7 +75,6 @@ pub use protocol::{
     ActiveConfiguration, Durable, Effect, Effects, Input, LegacyMessageNumbering, Message, Protocol, Setup,
     StepContext, TimerKind, WithLog,
 };
-#[doc(hidden)]
 pub use protocol::{DiskInputFilter, FailoverAgentInputFilter};
 pub use rule::{Phase, Rule, WEIGHT_MAX};
 pub use settings::{
@@ -98,10 +88,9 @@ pub use spec::{
 pub use time::{LocalTime, Span, SpanRange, Time};
 pub use topology::{DEFAULT_PRIORITY, Latency, Site, Topology, TopologySupport};
 pub use transaction::{StoredRegister, Transaction, TransactionStage};
+pub(crate) use tree::FILE_NAME_COUNT;
 pub use tree::{Path, TreeOp};
-pub(crate) use tree::{DEPTH_MAX, FILE_NAME_COUNT};
 pub use version_vector::{CausalContext, Version, VersionVector};
 pub use violation::{PropertySpec, Violation, Witness};
 pub use weight::Weight;
-#[doc(hidden)]
 pub use write_path::{OutageCause, WritePath};

@@ -17,16 +17,17 @@ pub struct Names {
 }
 
 /// A phrase and the text that replaces it. Mapping a phrase to itself protects it from later aliases.
-#[doc(hidden)]
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Alias {
+    /// The text to find.
     pub phrase: String,
+    /// The text to show instead.
     pub replacement: String,
+    /// The texts in which the phrase is replaced.
     pub scope: AliasScope,
 }
 
 /// The kind of text in which an alias replaces its phrase.
-#[doc(hidden)]
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum AliasScope {
     /// The alias applies to generated text, except within identifiers such as `min-replicas-to-write`.
@@ -132,7 +133,6 @@ impl Names {
     }
 
     /// Returns a value's display name, or its default letters if it has none.
-    #[doc(hidden)]
     #[must_use]
     pub fn value_name(&self, value: Value) -> String {
         let letters = value.to_string();
@@ -140,7 +140,6 @@ impl Names {
     }
 
     /// Maps a value's display name back to its default letters. Other names are returned unchanged.
-    #[doc(hidden)]
     #[must_use]
     pub fn default_value_name<'a>(&'a self, name: &'a str) -> &'a str {
         let is_it = |alias: &&Alias| alias.scope == AliasScope::Value && alias.replacement == name;
@@ -148,7 +147,6 @@ impl Names {
     }
 
     /// The name of a client, if it has one.
-    #[doc(hidden)]
     #[must_use]
     pub fn client_name(&self, client: ClientId) -> Option<&str> {
         self.find_replacement(&format!("c{}", client.0 + 1), AliasScope::GeneratedText)
@@ -174,7 +172,6 @@ impl Names {
 
     /// Substitutes names into text that the scenario's author wrote. Only node IDs are replaced, except those that
     /// are themselves names or that the author chose to keep.
-    #[doc(hidden)]
     #[must_use]
     pub fn apply_to_authored(&self, text: &str) -> String {
         self.replace_all(text, true)
@@ -182,7 +179,6 @@ impl Names {
 
     /// Wraps an author's text in invisible delimiters, so that [`Self::apply`] treats it as
     /// [`Self::apply_to_authored`] does.
-    #[doc(hidden)]
     #[must_use]
     pub fn mark_as_authored(&self, text: &str) -> String {
         if self.aliases.is_empty() || text.is_empty() {
@@ -207,7 +203,6 @@ impl Names {
     }
 
     /// Finds the next byte range at or after `start` that must be replaced, and returns it with its replacement.
-    #[doc(hidden)]
     #[must_use]
     pub fn next_replacement(
         &self,

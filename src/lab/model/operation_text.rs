@@ -29,7 +29,6 @@ impl Op {
 impl ClientOperation {
     /// Describes the operation and its outcome in a sentence without a full stop, such as
     /// `Client 2 read x and found no value (3–4.5 ms)`. `is_later` inserts "then".
-    #[doc(hidden)]
     #[must_use]
     pub fn describe(&self, literals: &KeyValueLiterals, is_later: bool, lang: Lang) -> String {
         let (op, number) = (self.command.op, self.command.request.client.0 + 1);

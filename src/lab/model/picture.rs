@@ -421,7 +421,6 @@ pub struct Card {
 
 /// A labelled row of values on a node's card.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct NodeCardRow {
     /// The row's label.
     pub label: Text,
@@ -431,10 +430,8 @@ pub struct NodeCardRow {
     pub bar: Option<f64>,
     /// The index of the value badge that marks where a snapshot read cuts off the row's versions. If that badge is
     /// in the refused state, the read had no snapshot.
-    #[doc(hidden)]
     pub snapshot_chip_index: Option<usize>,
     /// Whether a live run shows the row only in the node's menu.
-    #[doc(hidden)]
     pub is_detail: bool,
 }
 

@@ -67,12 +67,10 @@ impl InconclusivePeriod {
     }
 
     /// The explanation shown when a liveness deadline is not checked because timers only fire manually.
-    #[doc(hidden)]
     pub const MANUAL_TIMERS_REASON: Text =
         text!("timers only fire manually in this run, so no node or client retries in time");
 
     /// Marks a deadline as unchecked for the whole run, because timers only fire manually.
-    #[doc(hidden)]
     #[must_use]
     pub const fn skipped_for_manual_timers(property: &'static PropertySpec) -> Self {
         Self { property, from: (Time(0), 0), until: None, why: Self::MANUAL_TIMERS_REASON }

@@ -222,7 +222,6 @@ pub trait Protocol: Clone + Debug + Eq + Hash + 'static {
 
 /// Selects the inputs that go to a node's failover agent, a separate process such as Patroni. They are delayed
 /// while only the agent is paused.
-#[doc(hidden)]
 #[derive(Debug)]
 pub struct FailoverAgentInputFilter<P: Protocol> {
     /// Returns whether a message is handled by the node's failover agent instead of its database process.
@@ -232,7 +231,6 @@ pub struct FailoverAgentInputFilter<P: Protocol> {
 }
 
 /// Selects the inputs that are delayed until a node's disk stall ends.
-#[doc(hidden)]
 #[derive(Debug)]
 pub struct DiskInputFilter<P: Protocol> {
     /// Returns whether the node's only thread syncs a file for a message, so that all later inputs wait as well.
@@ -244,9 +242,7 @@ pub struct DiskInputFilter<P: Protocol> {
 }
 
 /// How a message counts in the numbering of release 788d53ce, which old scenario files use to refer to messages.
-#[doc(hidden)]
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum LegacyMessageNumbering {
     /// The message takes the next sequence number in the numbering that old scenario files use.
     NextNumber,

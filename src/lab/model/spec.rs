@@ -71,10 +71,8 @@ impl Byzantine {
 pub const COPIES: &str = "copies";
 
 /// The name of the timer that represents an operator's command to promote a node. It only fires manually.
-#[doc(hidden)]
 pub const PROMOTE_TIMER_NAME: &str = "Promote";
 /// The name of the timer that represents an operator's command to follow the latest primary. It only fires manually.
-#[doc(hidden)]
 pub const FOLLOW_TIMER_NAME: &str = "Follow";
 
 impl Spec {

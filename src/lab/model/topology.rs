@@ -7,7 +7,6 @@ pub const DEFAULT_PRIORITY: u16 = 1;
 
 /// A location whose nodes can fail together, such as a data centre, zone or rack.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-#[non_exhaustive]
 pub struct Site {
     /// The site's name.
     pub name: String,
@@ -17,7 +16,6 @@ pub struct Site {
 
 /// The time that a message takes between two sites, in either direction.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-#[non_exhaustive]
 pub struct Latency {
     /// The names of the sites.
     pub between: [String; 2],
@@ -42,7 +40,6 @@ pub struct Topology {
 
 /// The features of a [`Topology`] that a protocol supports. The simulator itself handles sites and latencies.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct TopologySupport {
     /// Whether nodes can be arbiters.
     pub arbiters: bool,

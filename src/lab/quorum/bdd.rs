@@ -275,7 +275,11 @@ impl BddTable {
     }
 
     /// Returns the rule that remains if all of `nodes` are absent.
-    pub(crate) fn exclude_nodes(&mut self, root: BddId, nodes: NodeSet) -> Result<BddId, QuorumAnalysisError> {
+    pub(crate) fn exclude_nodes(
+        &mut self,
+        root: BddId,
+        nodes: NodeSet,
+    ) -> Result<BddId, QuorumAnalysisError> {
         let places =
             (0..self.variable_order.len()).filter(|place| nodes.contains(self.variable_order[*place]));
         places

@@ -12,7 +12,6 @@ const EXHAUSTIVE_SEARCH_NODES_MAX: usize = 20;
 
 /// The lightest sets of faulty nodes that can halt a cluster by staying silent, or fork it by lying.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct HaltAndForkSets {
     /// The lightest set of nodes whose absence leaves some phase without a quorum. If [`Self::is_exact`] is false,
     /// it is the smallest such set instead.

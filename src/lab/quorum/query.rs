@@ -24,7 +24,6 @@ const THRESHOLD_MAX: u128 = VOTERS_MAX as u128 * Stake::MAX.get();
 /// # Ok::<(), Box<dyn std::error::Error>>(())
 /// ```
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct QuorumQuery(QuorumQueryKind);
 
 #[derive(Clone, Debug, PartialEq)]

@@ -50,7 +50,6 @@ use serde_json::{Map, Value};
 use std::fmt;
 
 pub use super::query::QuorumQuery;
-pub(crate) use super::query::VOTERS_MAX;
 
 /// The phase for reads.
 pub(crate) const READ: Phase = 0;

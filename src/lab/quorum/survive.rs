@@ -50,7 +50,6 @@ pub fn survival(rule: &Rule, phases: &[Phase]) -> QuorumCrashTolerance {
 }
 
 /// Like `survival`, but uses only weights and thresholds, so it needs no decision diagram.
-#[doc(hidden)]
 #[must_use]
 pub fn crash_tolerance_by_weight(rule: &Rule, phases: &[Phase]) -> QuorumCrashTolerance {
     let threshold = max_threshold(rule, phases);

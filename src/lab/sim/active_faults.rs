@@ -29,14 +29,12 @@ impl ActiveFaults {
     }
 
     /// Makes disk stalls have no effect on these nodes.
-    #[doc(hidden)]
     #[must_use]
     pub fn with_diskless_nodes(self, diskless_nodes: NodeSet) -> Self {
         Self { diskless_nodes, ..self }
     }
 
     /// Returns the faults of a run that are active at time `at`.
-    #[doc(hidden)]
     #[must_use]
     pub(crate) fn from_plan_at(run: &dyn super::SimulatedRun, at: Time) -> Self {
         let mut active = Self::new(run.rule().nodes()).with_diskless_nodes(run.diskless_nodes());
@@ -47,7 +45,6 @@ impl ActiveFaults {
     }
 
     /// Starts or ends the fault at index `which`.
-    #[doc(hidden)]
     pub fn set_active(&mut self, faults: &[Fault], which: u16, opens: bool) {
         if opens {
             self.fault_indices.push(which);
@@ -121,28 +118,24 @@ impl ActiveFaults {
     }
 
     /// Returns the nodes whose writes wait for a stalled disk.
-    #[doc(hidden)]
     #[must_use]
     pub const fn stalled_disks(&self) -> NodeSet {
         self.stalled_disks.minus(self.diskless_nodes)
     }
 
     /// Returns the nodes whose disks are stalled, including those that keep their data in memory.
-    #[doc(hidden)]
     #[must_use]
     pub const fn all_stalled_disks(&self) -> NodeSet {
         self.stalled_disks
     }
 
     /// Returns whether an active crash keeps `node` down.
-    #[doc(hidden)]
     #[must_use]
     pub fn is_crashed(&self, node: NodeId) -> bool {
         self.crashed.contains(node)
     }
 
     /// Returns whether an active fault pauses all of `node`, not just its agent.
-    #[doc(hidden)]
     #[must_use]
     pub fn is_paused(&self, node: NodeId) -> bool {
         self.paused.contains(node)

@@ -570,7 +570,6 @@ impl History {
     }
 
     /// Returns all attempts that have timed out, in chronological order.
-    #[doc(hidden)]
     #[must_use]
     pub fn timeouts(&self) -> &[TimedOutAttempt] {
         &self.timeouts
@@ -600,7 +599,6 @@ impl History {
     }
 
     /// Returns the index of a request's operation in the history.
-    #[doc(hidden)]
     #[must_use]
     pub fn operation_index(&self, request: RequestId) -> Option<u32> {
         let own = self.indices_by_client.get(usize::from(request.client.0))?;

@@ -23,27 +23,58 @@ use std::sync::Arc;
 #[derive(Clone, Copy, Debug)]
 pub(super) enum SimEvent {
     /// A message arrives at its recipient.
-    MessageArrives { slot: u32 },
-    /// A message is lost.
-    MessageLost { slot: u32 },
+    MessageArrives {
+        slot: u32,
+    },
+    MessageLost {
+        slot: u32,
+    },
     /// A timer fires, unless it has been postponed in the meantime.
-    Timer { node: NodeId, code: u8 },
+    Timer {
+        node: NodeId,
+        code: u8,
+    },
     /// A disk write completes. It is ignored if the node has crashed since the given incarnation started it.
-    DiskWriteDone { node: NodeId, incarnation: u32 },
+    DiskWriteDone {
+        node: NodeId,
+        incarnation: u32,
+    },
     /// A fault begins or ends.
-    Fault { index: u16, is_start: bool },
+    Fault {
+        index: u16,
+        is_start: bool,
+    },
     /// A client makes its next request.
-    IssueRequest { client: u16 },
+    IssueRequest {
+        client: u16,
+    },
     /// A client's earliest deadline expires, unless the request has been answered in the meantime.
-    ClientTimeout { client: u16 },
+    ClientTimeout {
+        client: u16,
+    },
     /// A request arrives at a node.
-    Request { id: RequestId, op: Op, node: NodeId, hop: ClientLinkHop },
+    Request {
+        id: RequestId,
+        op: Op,
+        node: NodeId,
+        hop: ClientLinkHop,
+    },
     /// A response arrives at a client.
-    Response { id: RequestId, outcome: Outcome, node: NodeId, message_number: u32, hop: ClientLinkHop },
+    Response {
+        id: RequestId,
+        outcome: Outcome,
+        node: NodeId,
+        message_number: u32,
+        hop: ClientLinkHop,
+    },
     /// A manual action fires or postpones a timer, or sends a request.
-    ManualAction { index: u16 },
+    ManualAction {
+        index: u16,
+    },
     /// A planned change of the quorum rule is made.
-    Reconfigure { index: u8 },
+    Reconfigure {
+        index: u8,
+    },
 }
 
 /// The inter-node link that a message crosses when its client is co-located with another node.

@@ -33,7 +33,6 @@ pub trait Executor<P: Protocol> {
         None
     }
     /// Returns [`Protocol::sends_after_writes`] for the node's configuration.
-    #[doc(hidden)]
     fn sends_after_writes(&self, _message: &P::Message) -> bool {
         false
     }

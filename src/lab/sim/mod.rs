@@ -37,7 +37,6 @@ mod writes;
 
 pub use active_faults::ActiveFaults;
 pub use change::{PlannedReconfiguration, ReconfigurationMethod};
-#[doc(hidden)]
 pub use clients::TimedOutAttempt;
 pub use clients::{Client, ClientPlan, History, Operation, Pace, WorkloadKind};
 pub use clock::Clock;
@@ -48,31 +47,24 @@ pub use fault::{Fault, FaultKind, Shutdown};
 pub use frame::{Frame, InFlightMessage, NodeFrame};
 pub use host::{Health, Timer};
 pub use manual_action::ManualAction;
-#[doc(hidden)]
 pub use memo::RunResultCache;
 pub use message_name::{MessageName, MessageSelector, NTH_MAX};
 pub use message_search::{MessageRecordSearch, MessageRecords};
-pub(crate) use network::Envelope;
 pub use observe::{CompletedQuorum, Nodes, ObservedClientEvent, ObservedStep, Observer};
 pub use plan::{Network, Plan};
-pub(crate) use queue::Queue;
 pub use random::{RandomSource, RandomStream};
 pub use random_faults::random_faults;
-#[doc(hidden)]
 pub use reach::Reachability;
 pub use record::{LossReason, Record, RecordDetail, RecordKind, TimerNoEffectReason};
 pub use record_filter::RecordFilter;
 pub use recorder::Recorder;
-#[doc(hidden)]
 pub use recorder::{HeldSignature, WritePathChange};
 pub(crate) use suspicion::FAILURES_MAX;
 pub use timeline::{
     EVENTS_MAX, PENDING_WORK_ITEMS_MAX, Progress, RECORDS_MAX, RunPosition, SimulatedRun, Timeline,
 };
 pub use trace::Trace;
-#[doc(hidden)]
 pub use transit::TransitOutcome;
 pub use world::World;
-#[doc(hidden)]
 pub use world::{LatestRunState, RunContinuation};
 pub use writes::Writes;

@@ -10,7 +10,6 @@ use crate::quorum::{Phase, Rule};
 
 /// A quorum that a node has gathered in a run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct CompletedQuorum {
     /// The node that collected the votes.
     pub by: NodeId,
@@ -165,12 +164,10 @@ pub trait Observer {
     /// Examines the nodes after a step.
     fn observe(&mut self, nodes: &dyn Nodes, step: &ObservedStep<'_>);
     /// The same as [`Self::observe`], given the state of the step's node, which the simulator has already inspected.
-    #[doc(hidden)]
     fn observe_inspected(&mut self, nodes: &dyn Nodes, _now: &Inspection<'_>, step: &ObservedStep<'_>) {
         self.observe(nodes, step);
     }
     /// The observer itself, if it allows downcasting.
-    #[doc(hidden)]
     fn as_any(&mut self) -> Option<&mut dyn std::any::Any> {
         None
     }
@@ -193,18 +190,15 @@ pub trait Observer {
     }
     /// Returns the missed deadlines that are still unmet at the end of the run, each with what is missing then.
     /// Before the end, it returns all missed deadlines.
-    #[doc(hidden)]
     fn overdue(&self) -> &[MissedDeadline] {
         self.stuck()
     }
     /// Returns the longest time that the protocol is allowed to take to make progress once conditions stop changing.
-    #[doc(hidden)]
     fn patience(&self) -> Span {
         Span(0)
     }
     /// Moves the selected unmet liveness goals of a finished run to a new observer, with deadlines that start at
     /// the given time. This works only once. Goals that concern clients are never moved.
-    #[doc(hidden)]
     fn take_goals(
         &self,
         _is_wanted: &dyn Fn(&PropertySpec) -> bool,

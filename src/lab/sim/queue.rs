@@ -113,6 +113,7 @@ impl<E: Copy> Queue<E> {
     }
 
     /// Removes and returns the next event with its time.
+    #[cfg(test)]
     fn pop(&mut self) -> Option<(Time, E)> {
         self.pop_until(Time(u64::MAX)).map(|(at, event)| (at, *event))
     }
@@ -162,8 +163,8 @@ impl<E: Copy> Queue<E> {
         self.len() * size_of::<EventKey>() + self.slab.len() * (size_of::<E>() + size_of::<u32>())
     }
 
-    /// Whether the queue is empty.
     #[must_use]
+    #[cfg(test)]
     fn is_empty(&self) -> bool {
         self.heap.is_empty() && self.zero_delay_keys.is_empty()
     }

@@ -23,7 +23,6 @@ const fn mask_bit(number: u8) -> u64 {
     1 << (number % 64)
 }
 
-/// The summary of a block of records.
 #[derive(Clone, Debug)]
 pub(super) struct RecordBlockSummary {
     /// For each kind of record (see `mask_index`), bit masks of the record codes and of the node IDs that occur in

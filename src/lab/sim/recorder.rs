@@ -31,7 +31,6 @@ pub struct WritePathChange {
 }
 
 /// A signature that a node has made or received. Signatures are stored separately from the trace.
-#[doc(hidden)]
 #[derive(Clone, Copy, Debug)]
 pub struct HeldSignature {
     /// The event in which the node obtained the signature.

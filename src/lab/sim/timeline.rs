@@ -66,12 +66,10 @@ pub trait SimulatedRun {
     /// Returns the faults [as they take effect](Plan::effective_faults), in the same order as in the plan.
     fn faults(&self) -> &[Fault];
     /// Returns the nodes on which a disk stall has no effect.
-    #[doc(hidden)]
     fn diskless_nodes(&self) -> NodeSet {
         NodeSet::EMPTY
     }
     /// Returns whether a stall blocks the disk writes of `node` at time `at`.
-    #[doc(hidden)]
     fn has_stalled_writes(&self, node: NodeId, at: Time) -> bool {
         !self.diskless_nodes().contains(node) && self.faults().iter().any(|fault| fault.stalls_disk(node, at))
     }
@@ -91,7 +89,6 @@ pub trait SimulatedRun {
     fn end(&self) -> Time;
     /// Moves the end of an unfinished run to a time that it has not passed yet. The run then never finishes, so the
     /// end-of-run checks and the recovery check are skipped.
-    #[doc(hidden)]
     fn extend(&mut self, _end: Time) {}
     /// Returns the trace so far.
     fn trace(&self) -> &Trace;
@@ -99,7 +96,6 @@ pub trait SimulatedRun {
     fn history(&self) -> &History;
 
     /// Returns the original keys and values if the run was recorded from a real system.
-    #[doc(hidden)]
     fn literals(&self) -> &crate::model::KeyValueLiterals {
         crate::model::KeyValueLiterals::NONE
     }
@@ -109,12 +105,10 @@ pub trait SimulatedRun {
     fn stuck(&self) -> &[MissedDeadline];
     /// Returns the missed deadlines that are still unmet at the end of the run, each with what is missing then.
     /// Before the end, it returns all missed deadlines.
-    #[doc(hidden)]
     fn overdue(&self) -> &[MissedDeadline] {
         self.stuck()
     }
     /// Returns the longest time that the protocol is allowed to take to make progress once conditions stop changing.
-    #[doc(hidden)]
     fn patience(&self) -> Span {
         Span(0)
     }
@@ -185,54 +179,45 @@ pub trait SimulatedRun {
 
     /// Returns a node's quorum rule after the last simulated event, taking reconfigurations and the node's group
     /// into account.
-    #[doc(hidden)]
     fn rule_last(&self, _node: NodeId) -> Rule {
         self.rule().clone()
     }
 
     /// Returns the changes so far to what each node needs in order to acknowledge a write. A recording of a real
     /// system has none.
-    #[doc(hidden)]
     fn write_paths(&self) -> &[WritePathChange] {
         &[]
     }
 
     /// Returns the signatures that a node has obtained so far, sorted by slot.
-    #[doc(hidden)]
     fn signatures(&self, _node: NodeId) -> &[HeldSignature] {
         &[]
     }
 
     /// Returns the state table cells that nodes held when they lost their disks.
-    #[doc(hidden)]
     fn erased_cells(&self) -> &[StateCell] {
         &[]
     }
 
     /// The kind of operations that the replicated state machine takes.
-    #[doc(hidden)]
     fn asks(&self) -> WorkloadKind {
         WorkloadKind::Registers
     }
 
     /// Returns a copy of the latest state that can be simulated further, or `None` for a recording.
-    #[doc(hidden)]
     fn continuation(&self) -> Option<Box<dyn RunContinuation>> {
         None
     }
 
     /// The state at the last event computed, for `check::resume`; `None` for a recording or a finished run.
-    #[doc(hidden)]
     fn head(&mut self) -> Option<LatestRunState<'_>> {
         None
     }
 
     /// Stores fewer checkpoints, which speeds up a run that nobody will watch.
-    #[doc(hidden)]
     fn thin_checkpoints(&mut self) {}
 
     /// Moves the selected unmet liveness goals to a new observer. See [`Observer::take_goals`].
-    #[doc(hidden)]
     fn take_goals(
         &self,
         _is_wanted: &dyn Fn(&PropertySpec) -> bool,
@@ -242,7 +227,6 @@ pub trait SimulatedRun {
     }
 
     /// The cache for results about the whole run; `None` until the run is finished, and for a recording.
-    #[doc(hidden)]
     fn memo(&self) -> Option<&RunResultCache> {
         None
     }
@@ -281,20 +265,10 @@ const QUORUM_LOOKBACK_EVENTS: u32 = 4_096;
 const COPIED_BYTES_PER_EVENT: usize = 4_096;
 
 impl<P: Protocol> Timeline<P> {
-    /// Creates a run that ends at `end`, without simulating it yet.
+    /// Creates a run that ends at `end`, without simulating it yet. `later` has the protocol's configuration after each
+    /// planned change.
     #[must_use]
-    fn new(
-        plan: Arc<Plan>,
-        config: Arc<P::Config>,
-        end: Time,
-        observer: Option<Box<dyn Observer>>,
-    ) -> Self {
-        Self::with_changes(plan, config, Arc::new([]), end, observer)
-    }
-
-    /// Like [`Self::new`], with the protocol's configuration after each planned change.
-    #[must_use]
-    pub fn with_changes(
+    pub fn new(
         plan: Arc<Plan>,
         config: Arc<P::Config>,
         later: Arc<[Arc<P::Config>]>,
@@ -321,7 +295,6 @@ impl<P: Protocol> Timeline<P> {
     }
 
     /// Sets the kind of operations that the replicated state machine takes, as returned by [`SimulatedRun::asks`].
-    #[doc(hidden)]
     #[must_use]
     pub fn with_workload_kind(self, workload_kind: WorkloadKind) -> Self {
         Self { workload_kind, ..self }

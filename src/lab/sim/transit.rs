@@ -13,7 +13,6 @@ pub(super) const RESENDS_MAX: u32 = 16;
 
 /// What the network does to one message, before manual actions and FIFO ordering are applied.
 #[derive(Clone, Copy, Debug)]
-#[non_exhaustive]
 pub struct TransitOutcome {
     /// The time until the message arrives.
     pub delay: Span,

@@ -17,11 +17,8 @@ pub(super) fn render_deciding_round(host: &Host, changed: &WhatChanged, lang: La
     let [original, edited] = &changed.cause.round.as_ref()?.bars;
 
     let onclick = {
-        let (host, until, start) = (
-            host.clone(),
-            edited.period.1,
-            Some(edited.start_record).filter(|_| changed.cause.scope.is_none()),
-        );
+        let (host, until, start) =
+            (host.clone(), edited.period.1, changed.cause.scope.is_none().then_some(edited.start_record));
         move |_| {
             host.perform(Playback::Pause);
             host.perform(Playback::Seek(until));
@@ -70,7 +67,7 @@ fn render_voter_group(host: &Host, group: &[VoterSegment], is_named: bool, lang:
         VoterResponse::Cut => text!("cut off"),
         VoterResponse::Lost => text!("lost"),
         VoterResponse::DiskStalled => text!("disk stalled"),
-        VoterResponse::Waiting | _ => text!("no reply"),
+        VoterResponse::Waiting => text!("no reply"),
     };
     let name = Vec::from_iter(group.iter().map(|one| host.node_name(one.node).to_string())).join(" ");
 

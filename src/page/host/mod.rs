@@ -66,7 +66,6 @@ pub(crate) enum ShellRequest {
     ShowError(AttrValue, Option<ToastButton>),
     /// Download the wasm part that contains the scenario editing code.
     LoadEditingCode,
-    /// Show a dialog.
     ShowDialog(DialogKind),
     /// Show an inspector tab. On a phone, this opens the inspector's sheet.
     ShowInspectorTab(InspectorTab),

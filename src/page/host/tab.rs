@@ -4,7 +4,6 @@ use crate::words;
 use quorate::model::Text;
 use quorate::session::Selection;
 
-/// The tabs of the inspector.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Default)]
 pub(crate) enum InspectorTab {
     /// The causes of the last step, and a summary of the property checks.

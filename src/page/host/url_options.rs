@@ -12,7 +12,6 @@ use wasm_bindgen::JsValue;
 /// The part of the Details view that an embed shows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum EmbedView {
-    /// The diagram and the timeline.
     DiagramAndTimeline,
     /// Only the cluster diagram.
     Diagram,

@@ -10,7 +10,7 @@ use quorate::sim::{Operation, SimulatedRun};
 use quorate::verdict::is_violating_reply;
 use quorate::view::{
     CheckStatus, LinearizationPoints, OperationBar, OperationLanes, OperationState, PartialLinearization,
-    operation_lanes_with_literals, operations_window,
+    operation_lanes, operations_window,
 };
 use std::rc::Rc;
 use yew::prelude::*;
@@ -46,7 +46,7 @@ fn build_view(
     let (playhead, all) = (frame.at, run.history().operations());
     let window = operations_window(all, playhead, run.end(), zoom);
     let order = LinearizationPoints { points: &linearization.points, unordered: &linearization.unordered };
-    let lanes = operation_lanes_with_literals(run.literals(), all, window, playhead, order, lang);
+    let lanes = operation_lanes(run.literals(), all, window, playhead, order, lang);
     let standings = run.standings();
     let of_all =
         standings.iter().find(|property| property.of_clients && property.kind == PropertyKind::Always);

@@ -4,7 +4,7 @@ use super::linearization::use_linearization;
 use crate::host::PanelProps;
 use crate::words::{self, localize};
 use quorate::check::linear::Model;
-use quorate::view::{LinearizationRef, MemoryCell, MemoryOp, memory_cells_with_literals};
+use quorate::view::{LinearizationRef, MemoryCell, MemoryOp, memory_cells};
 use yew::prelude::*;
 
 /// Shows a cell for each register, or nothing if the protocol's clients do not use registers.
@@ -26,13 +26,7 @@ pub(crate) fn SharedMemoryPanel(props: &PanelProps) -> Html {
         // Without a linearization, there is nothing to show.
         if registers && !linearization.points.is_empty() {
             let run = session.run();
-            memory_cells_with_literals(
-                run.literals(),
-                run.history().operations(),
-                explained,
-                session.frame().at,
-                lang,
-            )
+            memory_cells(run.literals(), run.history().operations(), explained, session.frame().at, lang)
         } else {
             Vec::new()
         }

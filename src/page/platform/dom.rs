@@ -310,7 +310,6 @@ pub(crate) fn has_element(selector: &str) -> bool {
     query_selector(selector).is_some()
 }
 
-/// Whether a dialog is open.
 pub(crate) fn has_open_dialog() -> bool {
     has_element("dialog[open]")
 }

@@ -100,7 +100,6 @@ impl PartialEq for AppProps {
 pub(crate) enum Msg {
     AnimationFrame(f64),
     HostRequest(ShellRequest),
-    /// Closes the dialog.
     CloseDialog,
     SetMode(PageMode),
     /// Toggles a presenter's overlay that covers the diagram.

@@ -97,7 +97,7 @@ pub(super) fn Header(props: &HeaderProps) -> Html {
 /// Returns the title for the header. This is the lesson's title unless the lesson was edited outside a goal.
 fn header_title(session: &Session, lang: Lang) -> String {
     let own = |lesson: &Scenario| Some(lesson.title.get(lang).to_owned()).filter(|title| !title.is_empty());
-    let lesson = Some(session.origin()).filter(|_| !session.is_edited() || session.goal().is_some());
+    let lesson = (!session.is_edited() || session.goal().is_some()).then_some(session.origin());
     let lesson = lesson.and_then(|lesson| intro_story_title(lesson, lang).or_else(|| own(lesson)));
     let title = lesson.unwrap_or_else(|| scenario_title(session, lang));
     // Show who signed the assignment, because the link may come from another student.

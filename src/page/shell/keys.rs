@@ -24,7 +24,6 @@ pub(crate) enum KeyOutcome {
     ShowHelp,
     /// Change the mode.
     SetMode(PageMode),
-    /// Open the lesson editor.
     OpenLessonEditor,
     /// Cover the diagram while presenting.
     ToggleOverlay(PresenterOverlay),

@@ -15,7 +15,6 @@ pub(crate) enum ActivePanel {
     /// The diagram and the timeline.
     #[default]
     Diagram,
-    /// The setup panel.
     Setup,
     /// The inspector, showing its current tab.
     Inspector,

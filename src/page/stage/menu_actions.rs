@@ -22,7 +22,6 @@ pub(crate) fn change_partition(host: &Host, change: TopologyGesture) {
     }
 }
 
-/// An action in a menu.
 #[derive(Clone, Debug)]
 pub(super) struct MenuAction {
     pub(super) text: String,

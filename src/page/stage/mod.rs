@@ -116,7 +116,6 @@ impl CurrentStill {
     }
 }
 
-/// An open menu.
 #[derive(Clone, Debug, PartialEq)]
 struct OpenMenu {
     target: TapTarget,
@@ -200,7 +199,11 @@ impl DiagramHandlers {
             | TapTarget::Wall
             | TapTarget::Votes(..)
             | TapTarget::Step(_)
-            | _ => (Selection::Nothing, None),
+            | TapTarget::Site(_)
+            | TapTarget::Trunk(..)
+            | TapTarget::Reply(_)
+            | TapTarget::Round(_)
+            | TapTarget::GroupCheckbox(..) => (Selection::Nothing, None),
         };
         host.perform(Playback::Select(selection));
         match topic {

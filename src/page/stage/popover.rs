@@ -59,7 +59,15 @@ pub(crate) fn render_menu(host: &Host, place: &ContextMenuAnchor) -> Html {
         TapTarget::Message(message) => {
             byzantine_menu::render_message_actions(host, message, &place.on_close, lang)
         }
-        TapTarget::Node(_) | TapTarget::Link(..) | _ => None,
+        TapTarget::Node(_)
+        | TapTarget::Client(_)
+        | TapTarget::Link(..)
+        | TapTarget::Wall
+        | TapTarget::Votes(..)
+        | TapTarget::Step(_)
+        | TapTarget::Reply(_)
+        | TapTarget::Round(_)
+        | TapTarget::GroupCheckbox(..) => None,
     };
     let own: Vec<Html> = own.into_iter().flatten().flatten().collect();
     let more = (!rare.is_empty() || !own.is_empty()).then(|| {
@@ -111,7 +119,6 @@ fn render_details(host: &Host, session: &Session, place: &ContextMenuAnchor, lan
     Some(crate::script::render_message_body(&fact, lang).unwrap_or_else(list))
 }
 
-/// The contents of a menu.
 struct MenuContent {
     title: String,
     subtitle: String,
@@ -215,7 +222,11 @@ fn menu_content(
                 None,
             )
         }
-        TapTarget::Wall | TapTarget::Votes(..) | TapTarget::Step(_) | _ => return None,
+        TapTarget::Wall
+        | TapTarget::Votes(..)
+        | TapTarget::Step(_)
+        | TapTarget::Round(_)
+        | TapTarget::GroupCheckbox(..) => return None,
     };
     Some(MenuContent { title, subtitle: sub, explanation, actions: choices.actions, node })
 }

@@ -101,7 +101,7 @@ fn ForkDivergence(props: &PanelProps) -> Html {
                 host.read(|session| {
                     let (first, fork) = (session.first().run(), session.lab(Side::Second)?.run());
                     let names = [Side::First, Side::Second].map(|side| run_name(session, side, *lang));
-                    Some(ComparableSummary::of(fork)?.describe_change_with_names(
+                    Some(ComparableSummary::of(fork)?.describe_change(
                         &ComparableSummary::of(first)?,
                         names.each_ref().map(String::as_str),
                         *lang,

@@ -56,7 +56,7 @@ pub(super) fn render_node_config(host: &Host, node: NodeId, lang: Lang) -> Optio
         render_field(label, lang, html! { <input type="checkbox" {checked} {onchange} /> })
     };
     // A real cluster's nodes are configured next to its fault-tolerance table.
-    let support = Some(scenario.entry.heeds).filter(|_| scenario.cluster.is_none());
+    let support = scenario.cluster.is_none().then_some(scenario.entry.heeds);
     let (is_arbiter, is_first) = (scenario.arbiters.contains(node), scenario.leader == Some(node));
     let is_learner = scenario.weights.get(node.index()) == Some(&0);
     let on_learner = {

@@ -59,7 +59,7 @@ pub(super) fn render_view_bar(
                 .then(|| render_threshold_steppers(host, state.borrow().side, lang));
             (Some([words::HOW_QUORUMS, words::HOW_QUORUMS_SHORT]), needs.unwrap_or_default())
         }
-        View::Scene | _ => (
+        View::Scene => (
             host.read(|session| {
                 match session.scenario().sites.is_empty() || !session.may_rename() || session.is_live() {
                     true => session.may_edit("faults").then_some([words::HOW, words::HOW_SHORT]),

@@ -211,7 +211,7 @@ impl ClusterEditorProps {
                     html! { <label class="survive-line"><span>{ id }</span><TextBox class="number" {value} {on_change} /></label> },
                 ]
             }
-            OptionKind::Number | OptionKind::PerSite | _ => {
+            OptionKind::Number | OptionKind::PerSite => {
                 let on_change = set.reform(|number: Option<f64>| Some((number? as u64).into()));
                 vec![self.render_number_field(id.to_owned(), value.as_f64(), on_change)]
             }

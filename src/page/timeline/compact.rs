@@ -359,7 +359,7 @@ fn layout_fault_bars(
         let fault = &planned.with_end(planned.until.filter(|until| !session.is_live() || *until <= known));
         let [left, right] =
             [fault.from, fault.until.unwrap_or(known)].map(|at| lanes.x(at.clamp(lanes.begin(), end)));
-        let own = Some(index).filter(|_| listed.len() <= rows);
+        let own = (listed.len() <= rows).then_some(index);
         let line =
             own.or(free[..rows].iter().position(|free| *free <= left)).unwrap_or(rows.saturating_sub(1));
         free[line] = free[line].max(right);

@@ -169,7 +169,7 @@ pub(super) fn FaultToolbar(props: &FaultToolbarProps) -> Html {
     let node = use_node_ref();
     let pane = mark.panes.first().copied();
     let on = planned.get().is_some_and(|fault| fault.enabled);
-    let times = planned.get().map(|fault| format_time_range(&fault)).unwrap_or_default();
+    let times = planned.get().map(format_time_range).unwrap_or_default();
     {
         let node = node.clone();
         // The text may have changed the width of the buttons.

@@ -70,7 +70,7 @@ pub(crate) fn Timeline(props: &PanelProps) -> Html {
         Callback::from(move |(from, until): (f64, f64)| {
             // The tooltip no longer matches what is under the pointer.
             dom::set_css_property(&tip, "opacity", "0");
-            window.set(Some((from, until)).filter(|_| until - from < whole));
+            window.set((until - from < whole).then_some((from, until)));
         })
     };
     // A stable callback lets the playback controls skip most renders.
@@ -420,7 +420,7 @@ struct LaneLabelProps {
 #[component]
 fn LaneLabel(props: &LaneLabelProps) -> Html {
     let LaneLabelProps { lanes, node, name, weight, is_chosen } = props;
-    html! { <g class={is_chosen.then_some("chosen")}>{ render_shapes(draw::custom_lane_label(lanes, *node, name, *weight)) }</g> }
+    html! { <g class={is_chosen.then_some("chosen")}>{ render_shapes(draw::lane_label(lanes, *node, name, *weight)) }</g> }
 }
 
 fn render_playhead(host: &Host, node: &NodeRef, lang: Lang) -> Html {

@@ -101,7 +101,7 @@ impl LanePainter {
             canvas.rect(lanes.left - 1.0, 0.0, lanes.width - lanes.left + 1.0, lanes.height());
             canvas.clip();
             let names = session.focused().layout().names(self.lang);
-            bars.draw_named(&mut CanvasPen::new(canvas, &self.palette), &mut self.arrows, &names);
+            bars.draw(&mut CanvasPen::new(canvas, &self.palette), &mut self.arrows, &names);
             canvas.restore();
             self.last_paint_inputs = Some(inputs);
         }

@@ -81,8 +81,8 @@ mod tests;
 mod why;
 
 pub use messages::{Answer, Message, Query, Store, Stored, Tagged};
-pub use spec::{Flaws, READ, Role, Set, Timer, WRITE};
 pub(crate) use spec::SPEC;
+pub use spec::{Flaws, READ, Role, Set, Timer, WRITE};
 pub use why::Why;
 
 use crate::model::declare::fields;

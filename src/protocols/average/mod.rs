@@ -78,10 +78,10 @@ mod why;
 #[cfg(test)]
 mod tests;
 
-pub use graph::{Graph, Shape};
 pub(crate) use graph::Share;
-pub use spec::{Flaws, Links, Role, Scheme, Set, Start, Timer};
+pub use graph::{Graph, Shape};
 pub(crate) use spec::SPEC;
+pub use spec::{Flaws, Links, Role, Scheme, Set, Start, Timer};
 pub use why::Why;
 
 use crate::model::declare::{fields, messages, variants};

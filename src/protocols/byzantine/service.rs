@@ -57,7 +57,12 @@ impl ClientService {
 
     /// Executes an entry that was just written to the log and replies to its client. Returns whether the entry has
     /// a client.
-    pub(crate) fn execute<P: Protocol>(&mut self, slot: Index, entry: Entry, ctx: &mut StepContext<'_, P>) -> bool {
+    pub(crate) fn execute<P: Protocol>(
+        &mut self,
+        slot: Index,
+        entry: Entry,
+        ctx: &mut StepContext<'_, P>,
+    ) -> bool {
         ctx.decide(slot, entry);
         let Some(outcome) = self.apply(&entry.command) else { return false };
         self.pending_requests.retain(|waiting| *waiting != entry.command);

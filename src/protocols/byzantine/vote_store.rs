@@ -25,7 +25,11 @@ impl VoteStore {
     }
 
     /// Adds votes with their signers, reports the signatures that are new, and returns their number.
-    pub(crate) fn merge<P: Protocol>(&mut self, ctx: &mut StepContext<'_, P>, tallies: &[VoteWithSigners]) -> u32 {
+    pub(crate) fn merge<P: Protocol>(
+        &mut self,
+        ctx: &mut StepContext<'_, P>,
+        tallies: &[VoteWithSigners],
+    ) -> u32 {
         let new = tallies.iter().map(|(vote, signers)| (*vote, self.insert(*vote, *signers)));
         let new = new.filter(|(_, signers)| !signers.is_empty());
         new.fold(0, |count, (vote, signers)| {
@@ -62,7 +66,11 @@ impl VoteStore {
     }
 
     /// Returns the votes for a slot and phase with their signers, grouped and sorted by round and command.
-    pub(crate) fn tallies(&self, slot: Index, phase: Phase) -> impl DoubleEndedIterator<Item = VoteWithSigners> {
+    pub(crate) fn tallies(
+        &self,
+        slot: Index,
+        phase: Phase,
+    ) -> impl DoubleEndedIterator<Item = VoteWithSigners> {
         let same = self.votes_at(slot).chunk_by(|one, other| one.0.joins(&other.0));
         let same = same.filter(move |same| usize::from(same[0].0.phase) == phase);
         same.map(|same| (same[0].0, same.iter().fold(NodeSet::EMPTY, |all, (_, signers)| all.or(*signers))))

@@ -93,8 +93,8 @@ mod tests;
 mod why;
 
 pub use messages::{Accept, Accepted, Message, Nack, Prepare, Promise, State};
-pub use spec::{ACCEPT, Flaws, PREPARE, Role, Set, Timer};
 pub(crate) use spec::SPEC;
+pub use spec::{ACCEPT, Flaws, PREPARE, Role, Set, Timer};
 pub use why::Why;
 
 use crate::model::declare::fields;

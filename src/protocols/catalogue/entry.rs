@@ -231,7 +231,6 @@ impl FunctionTable for FirstProtocol {
 static FIRST_PROTOCOL: LazyTable<FirstProtocol> = LazyTable::empty();
 
 /// Makes the first protocol's sandbox runnable in a build with the `separate-first` feature.
-#[doc(hidden)]
 pub fn register_first_protocol() {
     FIRST_PROTOCOL.register();
 }
@@ -247,7 +246,6 @@ pub fn fill() {
 }
 
 /// Registers the lazily loaded checks and state machines that the built-in protocols share.
-#[doc(hidden)]
 pub fn fill_checks() {
     LAZY_CHECKS.register();
     crate::check::ServiceStatus::register_recovery_check();

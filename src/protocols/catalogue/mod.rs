@@ -12,13 +12,9 @@ mod systems;
 
 pub use assumptions::{Assumption, TimeoutBudget};
 pub use entry::{Entry, PROTOCOLS, Protocols, fill, register};
-#[doc(hidden)]
 pub use entry::{fill_checks, register_first_protocol};
 pub use problems::Problem;
-pub(crate) use problems::PROBLEMS;
-#[doc(hidden)]
 pub use sandbox::SandboxDefaults;
-#[doc(hidden)]
 pub use state::{CandidateVotersFn, StartingStateKind};
 pub use systems::CLOSEST_SCENARIOS;
 
@@ -406,9 +402,7 @@ fn start_run<P: Protocol>(
         MachineKind::Tree => WorkloadKind::Tree,
         MachineKind::Locks => WorkloadKind::Locks,
     };
-    Box::new(
-        Timeline::<P>::with_changes(plan, Arc::new(config), later, end, observer).with_workload_kind(asks),
-    )
+    Box::new(Timeline::<P>::new(plan, Arc::new(config), later, end, observer).with_workload_kind(asks))
 }
 
 /// Returns the longest of a protocol's timeouts that can expire before a round trip completes.

@@ -1,7 +1,5 @@
 //! The categories of problem that protocols solve.
 
-use crate::model::Text;
-
 /// A problem that protocols solve.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Problem {
@@ -23,37 +21,6 @@ pub enum Problem {
     Average,
     /// The data is replicated to a backup.
     Backup,
-}
-
-/// All problems, in the column order of the comparison table.
-pub(crate) const PROBLEMS: [Problem; 9] = [
-    Problem::Value,
-    Problem::Log,
-    Problem::Register,
-    Problem::Available,
-    Problem::Lock,
-    Problem::Commit,
-    Problem::Vote,
-    Problem::Average,
-    Problem::Backup,
-];
-
-impl Problem {
-    /// Returns the problem's short display name.
-    #[must_use]
-    pub const fn name(self) -> Text {
-        match self {
-            Self::Value => text!("a single value"),
-            Self::Log => text!("a log"),
-            Self::Register => text!("a register"),
-            Self::Available => text!("always writable"),
-            Self::Lock => text!("a lock"),
-            Self::Commit => text!("atomic commit"),
-            Self::Vote => text!("a vote"),
-            Self::Average => text!("an average"),
-            Self::Backup => text!("a backup"),
-        }
-    }
 }
 
 #[cfg(test)]

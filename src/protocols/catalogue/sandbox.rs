@@ -4,7 +4,6 @@ use crate::model::SettingValue;
 
 /// The default nodes and settings of a protocol's sandbox, a live cluster for free experiments.
 #[derive(Clone, Copy, Debug)]
-#[non_exhaustive]
 pub struct SandboxDefaults {
     /// The weight of each node.
     pub weights: &'static [u8],

@@ -1,7 +1,6 @@
 //! The real-world systems listed in the book.
 
 /// Pairs each real-world system with the ID of the scenario that models it most closely.
-#[doc(hidden)]
 pub const CLOSEST_SCENARIOS: [(&str, &str); 12] = [
     ("etcd", "raft/in-both"),
     ("Consul", "raft/leader-crash"),

@@ -9,7 +9,6 @@ use crate::model::declare::setting_value;
 use crate::model::{Command, Key, NodeId, NodeSet, Protocol, Setup, Span, SpanRange};
 use crate::quorum::Rule;
 
-/// The commit protocols.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum CommitProtocolKind {
     TwoPhase,

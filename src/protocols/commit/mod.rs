@@ -153,12 +153,11 @@ mod why;
 mod tests;
 
 pub use config::{Config, config};
-pub(crate) use config::Cost;
-pub use durable::{AcceptorRecord, Durable, Outcomes, Write};
+pub use durable::{Durable, Write};
 pub use messages::Message;
 pub(crate) use messages::ParticipantState;
-pub use spec::{ACCEPT, Conflict, DOUBT, Layout, PREPARE, RETRY, Role, Timer, Variant};
 pub(crate) use spec::ALL;
+pub use spec::{ACCEPT, DOUBT, PREPARE, RETRY, Role, Timer};
 pub use why::Why;
 
 use crate::model::{

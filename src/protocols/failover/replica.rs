@@ -227,7 +227,11 @@ impl<R: SystemRecord> Replica<R> {
     }
 
     /// Discards the entries after an index, if there are any.
-    pub(crate) fn truncate<P: FailoverSystem<Record = R>>(&mut self, ctx: &mut StepContext<'_, P>, last: Index) {
+    pub(crate) fn truncate<P: FailoverSystem<Record = R>>(
+        &mut self,
+        ctx: &mut StepContext<'_, P>,
+        last: Index,
+    ) {
         if last < self.last_index() {
             ctx.because(Shared::Discard { from: last + 1 });
             ctx.persist(&mut self.disk, Write::Truncate(last));

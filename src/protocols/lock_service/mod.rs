@@ -91,8 +91,8 @@ mod tests;
 pub use messages::{Durable, Message, Timer, Write};
 pub use node::Config;
 pub(crate) use node::LockService;
-pub use spec::{Flaws, Set};
 pub(crate) use spec::SPEC;
+pub use spec::{Flaws, Set};
 
 use crate::model;
 

@@ -21,8 +21,8 @@ mod why;
 pub use messages::Message;
 pub(crate) use picture::{cells, fields};
 pub(crate) use section::{CriticalSection, HeldLease, LockActions, ignore};
-pub use spec::{RETRY, Role, Timer, WORK};
 pub(crate) use spec::SERVER_ROLE_OFFSET;
+pub use spec::{RETRY, Role, Timer, WORK};
 pub use storage::Storage;
 pub use why::Why;
 

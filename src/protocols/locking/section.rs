@@ -423,7 +423,11 @@ impl CriticalSection {
 
     /// Restarts the current request after the lease has ended, following a pause in which other clients can acquire
     /// the lock. The caller must release the lock and set the retry timer.
-    pub(crate) fn start_over<P: Locking>(&mut self, hold: HeldLease, ctx: &mut StepContext<'_, P>) -> LockActions {
+    pub(crate) fn start_over<P: Locking>(
+        &mut self,
+        hold: HeldLease,
+        ctx: &mut StepContext<'_, P>,
+    ) -> LockActions {
         (self.stage, self.just_released) = (CriticalSectionStage::AwaitingLock, Some(hold.key));
         cancel_timers(ctx);
         ctx.because(Why::LetOthers {});

@@ -68,10 +68,9 @@ mod spec;
 mod tests;
 mod why;
 
-pub use node::{Config, Durable, Write};
 pub(crate) use node::MajorityLock;
-pub use spec::{ACQUIRE, Flaws, Granting, Set};
 pub(crate) use spec::SPEC;
+pub use spec::{ACQUIRE, Flaws, Granting, Set};
 pub use why::Why;
 
 use crate::model;

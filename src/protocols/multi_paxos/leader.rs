@@ -331,6 +331,7 @@ impl Leader {
         }
     }
 
+    #[cfg(test)]
     pub(super) fn assert_invariants(&self, node: &Node, config: &Config) {
         let Node { durable, chosen_through, .. } = node;
         assert!(self.open.keys().all(|slot| slot > chosen_through), "proposes what is executed");

@@ -16,7 +16,6 @@ pub enum Slots {
 }
 
 impl Slots {
-    /// The slots as a slice.
     #[must_use]
     pub(crate) fn as_slice(&self) -> &[(Index, Entry)] {
         match self {

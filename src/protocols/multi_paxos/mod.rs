@@ -116,15 +116,15 @@ mod why;
 pub use candidate::{Candidate, Report};
 pub use config::Config;
 pub use durable::{Durable, Write};
-pub use leader::{Leader, Proposal};
+pub use leader::Leader;
 pub(crate) use learner::ChosenSlotsReport;
 pub use messages::{
     Accept, Accepted, Chosen, Heard, Heartbeat, Learn, Message, Nack, Prepare, Promise, Slots, Snapshot,
 };
-pub use node::{Node, Role};
 pub(crate) use node::MultiPaxos;
-pub use spec::{ACCEPT, Flaws, Office, PREPARE, Set, Timer};
+pub use node::{Node, Role};
 pub(crate) use spec::SPEC;
+pub use spec::{ACCEPT, Flaws, Office, PREPARE, Set, Timer};
 pub use why::Why;
 
 use crate::model;

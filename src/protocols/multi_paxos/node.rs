@@ -315,6 +315,7 @@ impl MultiPaxos {
     ///
     /// # Panics
     /// Panics if an invariant is violated, which indicates a bug in this module.
+    #[cfg(test)]
     pub(crate) fn invariants(&self, config: &Config) {
         let Self { me, node, role } = self;
         node.assert_invariants(config);
@@ -344,6 +345,7 @@ impl Node {
         beyond.unwrap_or(self.durable.log.last_index())
     }
 
+    #[cfg(test)]
     fn assert_invariants(&self, config: &Config) {
         let Self { durable, chosen_through, reported_chosen, .. } = self;
         assert!(*chosen_through <= durable.log.last_index(), "has executed what it does not have");

@@ -82,8 +82,8 @@ mod storm_tests;
 mod tests;
 
 pub use messages::{Accept, Accepted, Learn, Message, Nack, Prepare, Promise};
-pub use spec::{ACCEPT, Flaws, PREPARE, Role, Set, Timer};
 pub(crate) use spec::SPEC;
+pub use spec::{ACCEPT, Flaws, PREPARE, Role, Set, Timer};
 pub use why::Why;
 
 use crate::model::declare::fields;

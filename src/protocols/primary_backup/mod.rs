@@ -74,8 +74,8 @@ mod tests;
 mod why;
 
 pub use messages::{Deposed, Message, Missing, Ship, Shipped};
-pub use spec::{ACKNOWLEDGE, Office, Set, Timer};
 pub(crate) use spec::SPEC;
+pub use spec::{ACKNOWLEDGE, Office, Set, Timer};
 pub use why::Why;
 
 use crate::machines::Kv;

@@ -537,6 +537,7 @@ impl Leader {
         self.next_index[node.index()]
     }
 
+    #[cfg(test)]
     pub(super) fn assert_invariants(&self, server: &Server, config: &Config) {
         let last = server.durable.log.last_index();
         assert_eq!(self.match_index.len(), config.rule.nodes());

@@ -28,7 +28,6 @@ impl Entries {
         }
     }
 
-    /// The entries as a slice.
     #[must_use]
     pub(crate) fn as_slice(&self) -> &[Entry] {
         match self {

@@ -158,20 +158,18 @@ pub use config::Config;
 pub use durable::{Durable, Write};
 pub use follower::Follower;
 pub use leader::Leader;
-pub use members::LoggedConfig;
 pub(crate) use members::ConfigHistory;
+pub use members::LoggedConfig;
 pub use messages::{
     AppendEntries, Appended, Entries, InstallSnapshot, Message, PreVote, PreVoted, Rejected, RequestVote,
     TimeoutNow, Voted,
 };
 pub use node::{Raft, Role};
 pub use reads::LeaderReadMode;
-pub(crate) use reads::HeartbeatRounds;
 pub(crate) use server::Server;
 pub use snapshots::Snapshot;
-pub use spec::{COMMIT, ChangesBy, ELECT, Flaws, Office, ReadsBy, Set, Timer};
 pub(crate) use spec::SPEC;
-pub(crate) use transfer::Transfer;
+pub use spec::{COMMIT, ChangesBy, ELECT, Flaws, Office, ReadsBy, Set, Timer};
 pub use why::Why;
 
 use crate::model;

@@ -497,6 +497,7 @@ impl Raft {
     ///
     /// # Panics
     /// Panics if an invariant is violated, which indicates a bug in this module.
+    #[cfg(test)]
     pub(crate) fn assert_invariants(&self, config: &Config) {
         let server @ Server { me, durable, commit_index, lease_granted_until, .. } = &self.server;
         assert!(*commit_index <= durable.log.last_index(), "commits entries that it does not have");

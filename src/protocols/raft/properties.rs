@@ -9,7 +9,6 @@ use crate::sim::{Nodes, ObservedClientEvent, ObservedStep};
 #[derive(Clone)]
 pub(super) struct ExplainedLivenessCheck<G> {
     pub inner: G,
-    /// Whether CheckQuorum is on.
     pub checks_quorum: bool,
 }
 

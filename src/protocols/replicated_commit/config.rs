@@ -59,7 +59,6 @@ impl Config {
         own.unwrap_or(&self.shards[0])
     }
 
-    /// Returns the replicas of a shard.
     pub(super) fn shard_replicas(&self, place: u8) -> NodeSet {
         self.shards.get(usize::from(place)).map_or(NodeSet::EMPTY, |shard| shard.servers)
     }

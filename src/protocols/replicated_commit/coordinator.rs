@@ -10,7 +10,6 @@ use crate::model::{Ballot, Command, Input, NodeId, Op, Outcome};
 const PREPARE_RETRIES_MAX: u8 = 8;
 
 impl ShardLeader {
-    /// Handles a request for this shard on the shard's leader.
     pub(super) fn handle_request(
         &mut self,
         server: &mut Server,

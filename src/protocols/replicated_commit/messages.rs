@@ -89,5 +89,3 @@ impl model::Message for Message {
 
 /// The durable state, which is exactly a Raft server's durable state.
 pub type Durable = raft::Durable;
-/// One write to disk.
-pub type Write = raft::Write;

@@ -112,12 +112,11 @@ mod tests;
 mod why;
 
 pub use config::Config;
-pub use messages::{Durable, Ended, Inquire, Message, Prepare, Vote, Write};
-#[doc(hidden)]
+pub use messages::{Durable, Ended, Inquire, Message, Prepare, Vote};
 pub(crate) use mvcc::MvccNode;
 pub(crate) use node::ReplicatedCommit;
-pub use spec::{Flaws, Leading, Set, Timer};
 pub(crate) use spec::SPEC;
+pub use spec::{Flaws, Leading, Set, Timer};
 pub use why::Why;
 
 use crate::model;

@@ -40,7 +40,6 @@ pub(super) struct OpenTransaction {
 /// A request or a transaction that waits for a lock.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(super) enum LockWaiter {
-    /// A client's request.
     ClientRequest(Command),
     /// A transaction that another shard has asked this shard to prepare.
     Prepare(Ballot, Command),

@@ -111,10 +111,10 @@ mod why;
 #[cfg(test)]
 mod tests;
 
-pub use messages::{Digest, Get, Got, Inquire, Message, Named, Put, Stored};
 pub(crate) use messages::Purpose;
-pub use spec::{Conflicts, Flaws, READ, Role, Set, Timer, WRITE};
+pub use messages::{Digest, Get, Got, Inquire, Message, Named, Put, Stored};
 pub(crate) use spec::SPEC;
+pub use spec::{Conflicts, Flaws, READ, Role, Set, Timer, WRITE};
 pub use why::Why;
 
 use crate::model::declare::fields;
@@ -188,7 +188,7 @@ impl Config {
 
 /// A Dynamo-style node, which replicates some keys and coordinates its clients' requests.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub(crate) struct VersionStore {
+pub struct VersionStore {
     replica: Replica,
     coordinator: Coordinator,
     gossip: Gossip,

@@ -15,7 +15,6 @@ const OUT_OF_ORDER_EVENTS_MAX: usize = 65_536;
 /// How an incoming version relates to the stored versions of its key.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum VersionRelation {
-    /// The version is already stored.
     AlreadyStored,
     /// The version is already stored or superseded, but with last-writer-wins it extends the stored version vector.
     ExtendsVector,

@@ -76,8 +76,8 @@ mod voter;
 mod why;
 
 pub use motions::Motions;
-pub use spec::{DECIDE, Flaws, Role, Set, Timer};
 pub(crate) use spec::SPEC;
+pub use spec::{DECIDE, Flaws, Role, Set, Timer};
 pub use why::Why;
 
 use crate::model::declare::{fields, messages, variants};

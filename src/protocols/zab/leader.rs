@@ -28,7 +28,6 @@ pub enum LeaderPhase {
 /// How far the leader has progressed in synchronising one follower or observer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 enum LearnerStage {
-    /// The learner has connected.
     Connected,
     /// The learner has acknowledged the new epoch.
     AckedEpoch,
@@ -595,6 +594,7 @@ impl Leader {
         (connected.copied().collect(), active.map(|(node, _)| *node).collect())
     }
 
+    #[cfg(test)]
     pub(super) fn assert_invariants(&self, durable: &Durable, commit: Index) {
         if self.phase == LeaderPhase::Discovery {
             return;

@@ -133,18 +133,18 @@ mod tests;
 mod why;
 
 pub use config::Config;
-pub use durable::{Durable, HistoryPosition, Snapshot, Write, Zxid};
+pub use durable::{Durable, HistoryPosition, Write, Zxid};
 pub use election::Looking;
 pub(crate) use election::Vote;
 pub use follower::Follower;
 pub use leader::Leader;
-pub use messages::{FollowerInfo, Message, Notification, Packet};
 pub(crate) use messages::{Body, ElectionState, Sync};
+pub use messages::{FollowerInfo, Message, Notification, Packet};
 pub use node::Role;
 pub(crate) use node::Zab;
 pub(crate) use server::Server;
-pub use spec::{COMMIT, DISCOVER, Flaws, Office, Reads, SYNC, Set, Timer};
 pub(crate) use spec::SPEC;
+pub use spec::{COMMIT, DISCOVER, Flaws, Office, Reads, SYNC, Set, Timer};
 pub use why::Why;
 
 pub use crate::model::Term as Epoch;

@@ -300,6 +300,7 @@ impl Zab {
     ///
     /// # Panics
     /// Panics if an invariant is violated, which indicates a bug in this module.
+    #[cfg(test)]
     pub(crate) fn assert_invariants(&self, config: &Config) {
         let Server { durable, is_observer, commit_index, .. } = &self.server;
         self.server.assert_invariants(config);

@@ -1,6 +1,6 @@
 //! The state that a server has in every role, with its methods.
 
-use super::{Config, Durable, ElectionState, Notification, StepContext, Vote, Why, Write};
+use super::{Durable, ElectionState, Notification, StepContext, Vote, Why, Write};
 use crate::machines::Machine;
 use crate::model::{Index, NodeId, NodeSet, RequestId};
 use std::collections::BTreeSet;
@@ -67,7 +67,8 @@ impl Server {
     }
 
     /// Checks conditions that must hold for a server in every role.
-    pub(super) fn assert_invariants(&self, config: &Config) {
+    #[cfg(test)]
+    pub(super) fn assert_invariants(&self, config: &super::Config) {
         let Self { durable, commit_index, .. } = self;
         let log = &durable.log;
         assert_eq!(self.is_observer, config.is_observer(self.me));

@@ -31,7 +31,6 @@ pub(super) trait IncrementalJob {
 /// assert_eq!(job.answer()["rows"][3]["vary"]["faults[0]"], 1500);
 /// # Ok::<(), ask::ApiError>(())
 /// ```
-#[non_exhaustive]
 pub struct Job(pub(super) Box<dyn IncrementalJob>);
 
 impl Job {

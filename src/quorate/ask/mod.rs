@@ -187,7 +187,7 @@ impl Run {
     /// Returns the error that stopped a node's own code, after which the trace is not that of the protocol.
     #[must_use]
     pub fn defect(&self) -> Option<&Violation> {
-        self.cluster.violations().iter().find(|violation| violation.property == WellBehaved::default().word())
+        self.cluster.violations().iter().find(|violation| violation.property == WellBehaved.word())
     }
 
     /// Returns the hash of the trace. Equal runs have the same hash on every machine.

@@ -10,7 +10,6 @@ use crate::wording::votes;
 
 /// The voting round that caused a difference between two runs.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct DecidingRound {
     /// The round's votes in the original run and in the edited run. Exactly one of them is won.
     pub bars: [VotesBar; 2],
@@ -18,7 +17,6 @@ pub struct DecidingRound {
 
 /// The data for a bar chart of one voting round: each voter's weight and response, and the quorum threshold.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct VotesBar {
     /// The voting round's display title, such as "Election, term 2".
     pub title: LocalizedText,
@@ -40,7 +38,6 @@ pub struct VotesBar {
 
 /// One voter's segment in the bar chart of a voting round.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct VoterSegment {
     /// The voter.
     pub node: NodeId,

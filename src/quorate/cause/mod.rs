@@ -49,7 +49,6 @@ use std::cell::RefCell;
 
 /// Why an edit has its main effect. The texts contain node IDs, so pass them through [`crate::model::Names::apply`].
 #[derive(Clone, Debug, Default, PartialEq)]
-#[non_exhaustive]
 pub struct Cause {
     /// One sentence of at most 25 words in English. It is empty if no cause was found.
     pub sentence: LocalizedText,

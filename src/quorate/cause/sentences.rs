@@ -534,7 +534,7 @@ impl Parting {
                 .delivery
                 .as_ref()
                 .is_some_and(|own| (own.from, &own.label) == (round.node, &round.title));
-            votes::outcome(round.node, Some(round.title.get(lang)).filter(|_| !is_named), *is_won, lang)
+            votes::outcome(round.node, (!is_named).then_some(round.title.get(lang)), *is_won, lang)
         });
         let delivery = self.delivery.as_ref().map(|own| own.clause(lang));
         let then = |first: &Option<String>, second: &String| {

@@ -13,7 +13,6 @@ const EARLIER_EDITIONS_JSONL: &str = include_str!("editions.jsonl");
 /// Returns the lesson on which the run in `link` is based. For an attempt at a goal, this is the edition that sets
 /// that goal. `stored` is the lesson that the browser saved with the link. It is preferred if it allows the
 /// attempt, which may be unfinished.
-#[doc(hidden)]
 #[must_use]
 pub fn original_lesson(link: &str, stored: Option<Scenario>) -> Option<Scenario> {
     let is_stored = stored.is_some();

@@ -8,7 +8,6 @@ use crate::verdict::Judgement;
 
 /// The results of grading a class.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Grades {
     /// The lesson against which the submissions were graded.
     pub lesson: Scenario,
@@ -26,7 +25,6 @@ pub struct Grades {
 
 /// How the lesson used for grading was chosen.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum LessonSource {
     /// The caller supplied the lesson.
     Given,
@@ -38,7 +36,6 @@ pub enum LessonSource {
 
 /// A student and their results.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Person {
     /// The name in the class list or, if there is none, the name in the submitted link.
     pub name: String,
@@ -63,7 +60,6 @@ pub struct Person {
 
 /// A student's graded attempt at one of a lesson's goals.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-#[non_exhaustive]
 pub struct Attempt {
     /// Whether the attempt reaches the goal.
     pub is_reached: bool,
@@ -73,7 +69,6 @@ pub struct Attempt {
 
 /// Something in a row of the list that could not be graded, or that the teacher should check.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct GradingProblem {
     /// The line number in the class list, starting at 1.
     pub line: usize,
@@ -87,7 +82,6 @@ pub struct GradingProblem {
 
 impl Person {
     /// Lists the first three failed checks and counts the rest. Returns `None` if no check failed.
-    #[doc(hidden)]
     #[must_use]
     pub fn failure_summary(&self, lang: Lang) -> Option<String> {
         let names: Vec<String> =
@@ -117,7 +111,6 @@ impl Grades {
     }
 
     /// Returns the number of goals. A programming exercise has a single goal, which is to pass its test.
-    #[doc(hidden)]
     #[must_use]
     pub fn goal_count(&self) -> usize {
         if assigned_exercise(&self.lesson).is_some() { 1 } else { self.lesson.goals().count() }

@@ -96,7 +96,6 @@ impl Grading {
     }
 
     /// Like [`Self::new`], but the grades also name the encoding of the file if it was guessed.
-    #[doc(hidden)]
     pub fn from_file(lesson: Scenario, name: &str, list: &DecodedText) -> Result<Self, LocalizedText> {
         let mut grading = Self::new(lesson, name, &list.text)?;
         grading.grades.notes.extend(list.guessed_encoding.map(|encoding| {
@@ -124,14 +123,7 @@ impl Grading {
         &self.grades.lesson
     }
 
-    /// Returns the fraction of the work that is done, from 0 to 1.
-    #[must_use]
-    pub fn progress(&self) -> f64 {
-        (self.rows.len() + self.graded_row_count) as f64 / (2 * self.entries.len()) as f64
-    }
-
     /// The number of rows that are graded, and the total number of rows.
-    #[doc(hidden)]
     #[must_use]
     pub const fn rows_graded(&self) -> (usize, usize) {
         (self.graded_row_count, self.entries.len())
@@ -139,7 +131,6 @@ impl Grading {
 
     /// Returns the student script that the next call to `advance` would test. Testing takes seconds, so a caller
     /// that cannot block should run the test elsewhere and pass the result to [`Self::record_test_report`].
-    #[doc(hidden)]
     #[must_use]
     pub fn next_untested_script(&self) -> Option<Scenario> {
         let lesson = &self.grades.lesson;
@@ -153,7 +144,6 @@ impl Grading {
 
     /// Records the final test report for an [untested](Self::next_untested_script) script. Pass `None` if the test
     /// could not finish.
-    #[doc(hidden)]
     pub fn record_test_report(&mut self, tested: &Scenario, report: Option<&TestReport>) {
         let attempt = report.and_then(|report| {
             Some((homework::attempt_from_report(tested, report)?, homework::failed_checks(report)))

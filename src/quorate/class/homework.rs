@@ -7,14 +7,12 @@ use crate::scenario::{LocalizedText, Scenario, from_json, from_link, to_link};
 use crate::verdict::Judgement;
 
 /// Returns the exercise named in a scenario's script, or `None` if the scenario's story has its own tasks.
-#[doc(hidden)]
 #[must_use]
 pub fn assigned_exercise(lesson: &Scenario) -> Option<&'static Exercise> {
     lesson.script().filter(|_| !lesson.has_tasks()).and_then(exercise_of)
 }
 
 /// Returns whether a scenario can be assigned to a class, which requires tasks or an exercise.
-#[doc(hidden)]
 #[must_use]
 pub fn is_assignable(lesson: &Scenario) -> bool {
     lesson.has_tasks() || assigned_exercise(lesson).is_some()

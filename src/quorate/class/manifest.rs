@@ -6,7 +6,6 @@ use crate::model::Lang;
 use crate::scenario::Scenario;
 
 /// Returns the `imsmanifest.xml` for a package that contains `scorm.js` and a handout in `index.html`.
-#[doc(hidden)]
 #[must_use]
 pub fn scorm_manifest(handout: &Scenario, lang: Lang) -> String {
     let title = Some(handout.title.get(lang)).filter(|title| !title.trim().is_empty());

@@ -88,14 +88,12 @@ impl StudentWork {
     }
 
     /// Returns the index of the student's first answer to this story step's question. Only that answer is graded.
-    #[doc(hidden)]
     #[must_use]
     pub fn first_answer(&self, story_step: usize) -> Option<usize> {
         *self.answers.get(&story_step)?
     }
 
     /// Returns the lesson as modified by the attempt at this story step's goal, or `None` if there is no valid attempt.
-    #[doc(hidden)]
     #[must_use]
     pub fn attempt_scenario(&self, lesson: &Scenario, story_step: usize) -> Option<Scenario> {
         let fields = self.attempts.get(&story_step)?;

@@ -57,15 +57,12 @@ Examples:
 
 /// Returns the full CLI definition of `quorate`, which is [`command`] plus the subcommands that a kit's
 /// command lacks.
-#[doc(hidden)]
 #[must_use]
 pub fn full_command() -> clap::Command {
     help::with_grouped_help(QuorateOnlyCommand::augment_subcommands(command()))
 }
 
 /// The entry point of the `quorate` binary. `embedded_page` is the playground as a gzipped tar archive.
-#[doc(hidden)]
-#[must_use]
 pub fn main(embedded_page: Option<&[u8]>) -> ExitCode {
     thread::scope(|scope| {
         match thread::Builder::new().stack_size(THREAD_STACK_BYTES).spawn_scoped(scope, || run(embedded_page))

@@ -46,7 +46,6 @@ mod verify;
 pub mod www;
 
 pub use installed::{full_command, main};
-#[doc(hidden)]
 pub use output::write_file;
 pub use serve::serve_files;
 pub use terminal::parse_arguments;
@@ -340,7 +339,6 @@ pub fn command() -> clap::Command {
 }
 
 /// Executes a subcommand of [`command`].
-#[must_use]
 pub fn execute(arguments: &ArgMatches) -> ExitCode {
     let cli = Cli::from_arg_matches(arguments).unwrap_or_else(|error| error.exit());
     run_subcommand(|out| cli.command.execute(cli.lang, out))

@@ -95,7 +95,7 @@ pub(super) fn serve(
 /// Fails if the listener has no address.
 pub fn serve_files(
     listener: &TcpListener,
-    read: &(dyn Fn(&str) -> Result<Option<Vec<u8>>, String> + Sync),
+    read: &(impl Fn(&str) -> Result<Option<Vec<u8>>, String> + Sync),
 ) -> std::io::Result<()> {
     serve_requests(listener, listener.local_addr()?, Lang::En, &|request| {
         let name = requested_name(request);

@@ -7,7 +7,6 @@ use std::sync::atomic::{AtomicBool, Ordering};
 static IS_STDOUT_CLOSED: AtomicBool = AtomicBool::new(false);
 
 /// Parses the arguments of a program that extends [`command`](super::command), with help and options as in `quorate`.
-#[doc(hidden)]
 #[must_use]
 pub fn parse_arguments(command: clap::Command) -> clap::ArgMatches {
     parse_or_exit(super::help::with_grouped_help(command))

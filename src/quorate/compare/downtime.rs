@@ -14,7 +14,6 @@ const WORK_PER_SLICE: u32 = 4_000;
 
 /// The total time during which at least one shard has an outage, in µs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Downtime {
     /// The downtime with the scenario's own seed, as shown on the timeline.
     pub own: u64,

@@ -30,25 +30,14 @@ mod request_outcomes;
 #[cfg(test)]
 mod tests;
 
-#[doc(hidden)]
 pub use downtime::Downtime;
 pub use metrics::{OutageEntry, RunMetrics};
-pub(crate) use metrics::{HEADER_BYTES, WORD_BYTES, approx_message_bytes};
 pub use request_outcomes::{OutcomeCounts, RequestOutcomes};
-pub(crate) use request_outcomes::RequestOutcome;
 
 use crate::catalogue::Entry;
-use crate::model::Value;
 use crate::scenario::Scenario;
 use crate::sim::{Progress, SimulatedRun};
 use crate::verdict::{RunOutcome, RunSummary};
-
-/// Returns the values of acknowledged writes that were lost, because they are on no disk or the cluster continued
-/// without them.
-#[must_use]
-fn lost_values(run: &dyn SimulatedRun) -> Vec<Value> {
-    RunSummary::of(run).lost_values()
-}
 
 /// A protocol in a comparison.
 pub struct ComparedProtocol {

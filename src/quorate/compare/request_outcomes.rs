@@ -4,7 +4,6 @@ use crate::model::{Span, Time};
 use crate::sim::SimulatedRun;
 use crate::verdict::RunSummary;
 
-/// An outcome of a request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum RequestOutcome {
     /// The client received a reply other than a rejection.

@@ -1,3 +1,4 @@
+use super::metrics::{HEADER_BYTES, WORD_BYTES};
 use super::*;
 use crate::catalogue::PROTOCOLS;
 use crate::model::{NodeId, Span, SpanRange, Time};

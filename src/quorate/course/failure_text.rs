@@ -21,7 +21,6 @@ const fn whole_ms(at: Time) -> u64 {
 }
 
 /// Describes what led to a violation, including any restarts that may be relevant.
-#[doc(hidden)]
 #[must_use]
 pub fn describe_violation(scenario: &Scenario, Violation { witness, at, .. }: &Violation) -> LocalizedText {
     describe_history(scenario, witness, *at).unwrap_or_else(|| {

@@ -17,7 +17,6 @@ use serde::{Deserialize, Serialize};
 
 /// The progress and the result of testing a student's script.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct TestReport {
     /// One check per test scenario, in order, followed by one for the search through fault schedules. In the Raft
     /// exercises, a check for Raft's rules precedes the search. It is removed if no run shows enough to check them.
@@ -46,7 +45,6 @@ impl TestReport {
 
 /// One requirement that a test checks, and its result.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct TestCheck {
     /// The requirement, in one line.
     pub name: LocalizedText,
@@ -56,7 +54,6 @@ pub struct TestCheck {
 
 /// A run in which a script fails.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct TestFailure {
     /// A description of the failure.
     pub sentence: LocalizedText,
@@ -184,7 +181,6 @@ fn failed_test_title(name: &LocalizedText) -> LocalizedText {
 
 /// Returns whether a scenario is the document of a [`TestFailure`]. This is detected from the title, so it also works
 /// for a scenario loaded from a file or a link.
-#[doc(hidden)]
 #[must_use]
 pub fn is_failure(scenario: &Scenario) -> bool {
     scenario.script().is_some()

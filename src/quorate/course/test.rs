@@ -87,7 +87,6 @@ impl Test {
     }
 
     /// The same test with other seeds, and with at most so many random schedules.
-    #[doc(hidden)]
     #[must_use]
     pub fn sample(scenario: &Scenario, seed: u32, schedules: u32) -> Self {
         let mut report = TestReport::default();

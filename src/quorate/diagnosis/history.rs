@@ -280,7 +280,10 @@ impl<'a> HandlerHistory<'a> {
     }
 
     /// For a step that receives a response, returns the original request and the step that sent it.
-    pub(crate) fn original_request(&self, step: &HandlerCall) -> Option<(&'a SentScriptMessage, &'a HandlerCall)> {
+    pub(crate) fn original_request(
+        &self,
+        step: &HandlerCall,
+    ) -> Option<(&'a SentScriptMessage, &'a HandlerCall)> {
         let peer = self.sender(step)?;
         peer.message().zip(self.sender(peer).filter(|own| own.node == step.node))
     }
@@ -440,7 +443,11 @@ impl<'a> HandlerHistory<'a> {
     }
 
     /// Describes the first restart between two steps of a node, if there is one.
-    pub(crate) fn describe_restart(&self, first: &'a HandlerCall, last: &'a HandlerCall) -> Option<LocalizedText> {
+    pub(crate) fn describe_restart(
+        &self,
+        first: &'a HandlerCall,
+        last: &'a HandlerCall,
+    ) -> Option<LocalizedText> {
         let start = self.between(first, last).find(|step| step.is_start())?;
         Some(words!(
             "It restarted in between, at {ms} ms, after which `node.disk` was {disk}.",

@@ -75,7 +75,11 @@ impl<'a> SuspectMessage<'a> {
 impl<'a> FaultyStep<'a> {
     /// Shifts the blame to the sender if the node acted on an incorrect message. If either side could be at fault,
     /// quotes the message and blames no source line.
-    pub(crate) fn unless_misled(self, history: &HandlerHistory<'a>, suspect: Option<SuspectMessage<'a>>) -> Self {
+    pub(crate) fn unless_misled(
+        self,
+        history: &HandlerHistory<'a>,
+        suspect: Option<SuspectMessage<'a>>,
+    ) -> Self {
         let Some(SuspectMessage { receipt, falsehood, field }) = suspect else { return self };
         let Some((sent, sender)) = receipt.message().zip(history.sender(receipt)) else { return self };
         let Some((fact, rule)) = falsehood else {

@@ -16,7 +16,6 @@ pub(crate) fn forbidden_reply(scenario: &Scenario, run: &dyn SimulatedRun) -> Op
 
 /// In the weighted-vote exercise, describes the first client reply that the decision does not justify, and returns
 /// the time at which this becomes evident.
-#[doc(hidden)]
 #[must_use]
 pub fn wrong_reply(scenario: &Scenario, run: &dyn SimulatedRun) -> Option<(LocalizedText, Time)> {
     exercise_of(scenario.script()?).filter(|exercise| exercise.id == "weighted-vote")?;
@@ -86,7 +85,6 @@ fn reply_contradicting_decision(run: &dyn SimulatedRun) -> Option<(LocalizedText
 
 /// Describes the first rejected read or write in a test that requires replies, and returns its time. Without this
 /// check, a script could pass by rejecting every request.
-#[doc(hidden)]
 #[must_use]
 pub fn wrong_refusal(scenario: &Scenario, run: &dyn SimulatedRun) -> Option<(LocalizedText, Time)> {
     if !scenario.claims.iter().any(|claim| matches!(claim.what, EventPattern::Answered { .. })) {

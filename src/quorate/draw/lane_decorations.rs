@@ -44,13 +44,7 @@ pub fn name_size(lanes: &Lanes) -> f64 {
 
 /// Draws a lane's name, and its node's weight if there is room.
 #[must_use]
-pub(crate) fn lane_label(lanes: &Lanes, id: NodeId, weight: u8) -> Vec<Shape> {
-    custom_lane_label(lanes, id, &id.to_string(), weight)
-}
-
-/// Like [`lane_label`], for a node with a custom name. The weight is omitted if the name is long.
-#[must_use]
-pub fn custom_lane_label(lanes: &Lanes, id: NodeId, name: &str, weight: u8) -> Vec<Shape> {
+pub fn lane_label(lanes: &Lanes, id: NodeId, name: &str, weight: u8) -> Vec<Shape> {
     let (size, y) = (name_size(lanes), lanes.y(id) + 4.5);
     if name.len() > 4 || !name.is_ascii() {
         let name = ellipsize(name, FONT_SIZE_MIN * 0.9, lanes.left - 6.0);
@@ -119,7 +113,6 @@ pub fn fault_box_label<'a>(
 }
 
 /// Returns the width that a fault's box needs for this label to fit.
-#[doc(hidden)]
 #[must_use]
 pub fn fault_label_width(text: &str, scale: f64) -> f64 {
     text.chars().map(|c| if c.is_ascii() { 6.3 } else { 11.5 }).sum::<f64>() * scale + 18.0

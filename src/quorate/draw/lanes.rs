@@ -43,13 +43,7 @@ pub struct LaneRenderer<'a> {
 
 impl LaneRenderer<'_> {
     /// Draws the lanes and stores the drawn message arrows in `found`.
-    fn draw(&self, pen: &mut impl Pen, found: &mut Vec<Arrow>) {
-        self.draw_named(pen, found, &Names::default());
-    }
-
-    /// Like `draw`, but uses a scenario's node names.
-    #[doc(hidden)]
-    pub fn draw_named(&self, pen: &mut impl Pen, found: &mut Vec<Arrow>, names: &Names) {
+    pub fn draw(&self, pen: &mut impl Pen, found: &mut Vec<Arrow>, names: &Names) {
         self.draw_grid(pen);
         for node in self.visible_nodes() {
             self.draw_lane(pen, node);

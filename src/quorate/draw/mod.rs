@@ -22,11 +22,9 @@ crate::model::translations!(crate::draw);
 
 mod animation;
 mod caption;
-#[doc(hidden)]
 pub mod figure;
 mod lane_decorations;
 mod lanes;
-#[doc(hidden)]
 pub mod outcome_bar;
 mod outline;
 mod pen;
@@ -39,8 +37,11 @@ mod story;
 mod stylesheet;
 mod svg;
 
-pub use lane_decorations::{custom_lane_label, fault_box, fault_box_label, fault_label_width, hatches, name_size, stop_sign_path, ticks, violation_flag_path, violation_line};
-pub(crate) use lane_decorations::{AXIS_HEIGHT_PX, lane_label};
+pub(crate) use lane_decorations::AXIS_HEIGHT_PX;
+pub use lane_decorations::{
+    fault_box, fault_box_label, fault_label_width, hatches, lane_label, name_size, stop_sign_path, ticks,
+    violation_flag_path, violation_line,
+};
 pub use lanes::{LaneRenderer, decision_marker_position};
 pub use pen::{Colour, MessageLabel, Pen, StrokeStyle, TextStyle};
 pub use picture::{Picture, PictureContent, PictureSubject};
@@ -49,7 +50,6 @@ pub use stage::{
     Clocks, ClusterDiagram, DiagramInput, DiagramMention, Drawing, InteractiveItem, SequenceStepId,
     TapTarget, fill, find_mentions, register_scene_painters,
 };
-#[doc(hidden)]
 pub use stage::{CrashPosition, FigureSamples, SequenceDrawing, SequenceExcerpt, StillSequence};
 pub use svg::Theme;
 pub(crate) use svg::escape_xml;

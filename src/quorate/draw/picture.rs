@@ -5,8 +5,8 @@ use super::animation::{NAME_PLACEHOLDER, SvgAnimation};
 use super::poster::draw_diagram;
 use super::svg::{SvgPen, SvgWriter, Theme, escape_xml};
 use super::{
-    ClusterDiagram, DiagramInput, LaneRenderer, SequenceExcerpt, Shape, StillSequence, custom_lane_label,
-    fault_box, fault_box_label, hatches, name_size, round, stop_sign_path, ticks, violation_flag_path,
+    ClusterDiagram, DiagramInput, LaneRenderer, SequenceExcerpt, Shape, StillSequence, fault_box,
+    fault_box_label, hatches, lane_label, name_size, round, stop_sign_path, ticks, violation_flag_path,
     violation_line,
 };
 use crate::figure::Figure;
@@ -135,7 +135,13 @@ impl Picture {
 
     /// Renders part of a run as an animated SVG file. Viewers who prefer reduced motion see the current position of
     /// `run`.
-    pub(crate) fn film(&self, scenario: &Scenario, run: &mut dyn SimulatedRun, from: Time, until: Time) -> String {
+    pub(crate) fn film(
+        &self,
+        scenario: &Scenario,
+        run: &mut dyn SimulatedRun,
+        from: Time,
+        until: Time,
+    ) -> String {
         let (mut frame, still) = (Frame::default(), run.moment().0);
         run.frame(&mut frame);
         let mut animation = SvgAnimation::new(from, until, still);
@@ -403,7 +409,7 @@ impl Picture {
             spec: run.spec(),
             lang: self.lang,
         };
-        bars.draw_named(&mut strokes, &mut Vec::new(), &scenario.names(self.lang));
+        bars.draw(&mut strokes, &mut Vec::new(), &scenario.names(self.lang));
         let (high, now) = (lanes.height(), lanes.x(frame.at));
         // An overlay that dims the future, and the playhead.
         let future = Shape::new("rect", "").at([("width", lanes.width), ("height", high)]);
@@ -440,7 +446,7 @@ impl Picture {
         let names = frame
             .nodes
             .iter()
-            .flat_map(|node| custom_lane_label(&lanes, node.id, &known.of(node.id), node.weight))
+            .flat_map(|node| lane_label(&lanes, node.id, &known.of(node.id), node.weight))
             .collect();
         let names = Shape::group("pic-names", names).at([("font-size", name_size(&lanes))]);
         let flags = wrong.iter().map(|(x, stuck)| {

@@ -18,7 +18,6 @@ const LANDSCAPE_AND_PORTRAIT_HEIGHTS: (f64, f64) = (280.0, 290.0);
 impl Picture {
     /// Draws a finished run at time `at`, or at its most representative point if `at` is `None`. The view defaults
     /// to the story's view.
-    #[doc(hidden)]
     pub fn draw_poster(
         &self,
         scenario: &Scenario,
@@ -56,7 +55,6 @@ impl Picture {
 
     /// Draws a figure's diagram with a sentence below it. The diagram shows the figure's time if it has one, and
     /// otherwise the time `about`, which the sentence describes.
-    #[doc(hidden)]
     pub fn draw_figure(
         &self,
         scenario: &Scenario,

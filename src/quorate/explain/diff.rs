@@ -26,7 +26,6 @@ pub enum ChangeEffect {
 
 /// One aspect in which two runs differ.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub(crate) struct Difference {
     /// The fact in the original run.
     pub original: RunFact,

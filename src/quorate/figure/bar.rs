@@ -20,7 +20,6 @@ const COARSE_SAMPLE_COUNT: usize = 400;
 
 /// A segment of the outcome bar, covering adjacent values whose outcomes have the same label.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct OutcomeBarSegment {
     /// The indices of the control's values that this segment of the outcome bar covers.
     pub indices: Range<usize>,

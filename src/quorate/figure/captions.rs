@@ -153,14 +153,12 @@ impl Figure {
     }
 
     /// Returns whether the control is a slider, and not a switch or a row of buttons.
-    #[doc(hidden)]
     #[must_use]
     pub fn has_slider(&self) -> bool {
         self.control().is_some_and(|control| control.value_count() > 2) && !self.uses_choice_buttons()
     }
 
     /// Returns the index of the value at which a switch is on.
-    #[doc(hidden)]
     #[must_use]
     pub fn switched_on_index(&self) -> usize {
         usize::from(self.value_text(0, Lang::En) != "on")

@@ -19,7 +19,6 @@ const SUGGESTED_RANGE_WIDTH_MAX: u64 = 10_000;
 
 /// A figure's control, which consists of a scenario field and the values that the reader can choose.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct FigureControl {
     /// The scenario field that the control changes.
     pub field: VariedField,
@@ -120,7 +119,6 @@ impl FigureControl {
     }
 
     /// Returns the author's label for the control, or else the name of its field in `scenario`.
-    #[doc(hidden)]
     #[must_use]
     pub fn label(&self, authored: &str, scenario: &Scenario, lang: Lang) -> String {
         if !authored.trim().is_empty() {

@@ -13,7 +13,6 @@ const MICROS_PER_MS: u64 = 1_000;
 
 /// The kinds of field that a figure can vary. A fault is given by its index in the document.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum VariedField {
     /// The number of nodes.
     Nodes,
@@ -218,7 +217,6 @@ impl VariedField {
             || matches!(self.setting_kind(scenario), Some(SettingKind::Switch { .. }))
     }
 
-    /// Returns whether the field is a point in time.
     pub(super) fn is_point_in_time(self) -> bool {
         self == Self::ActionTime || matches!(self, Self::Parameter(parameter) if parameter.fault().is_some())
     }

@@ -23,7 +23,6 @@ mod statement;
 mod verify;
 
 pub use bar::{OutcomeBarSearch, OutcomeBarSegment};
-#[doc(hidden)]
 pub use control::parameter_name;
 pub use control::{FigureControl, suggest_vary_attribute};
 pub use field::VariedField;
@@ -72,7 +71,6 @@ impl Figure {
 
     /// Makes the figure that an image or an embed of the Sequence view shows. It has no control and no captions, and
     /// ends at the time `at`, if given.
-    #[doc(hidden)]
     #[must_use]
     pub fn still_sequence(scenario: &Scenario, at: Option<Time>) -> Self {
         let base_scenario = Scenario { cluster: None, captions: Vec::new(), ..scenario.clone() };
@@ -86,7 +84,6 @@ impl Figure {
     }
 
     /// Returns whether a statement covers events after the time at which a sequence diagram must end.
-    #[doc(hidden)]
     #[must_use]
     fn ends_before(&self, statement: &OutcomeStatement, run: &dyn SimulatedRun) -> bool {
         use RecordKind::{Call, Change, Fault, Return, Role};
@@ -169,7 +166,6 @@ impl Figure {
     /// Returns the statement for the value at `index`, with the author's caption and the time at which the figure
     /// rests, and whether it covers events after that time. `diagram_end` takes the time that the statement is about,
     /// and returns the time at which the Sequence view is complete.
-    #[doc(hidden)]
     pub fn statement_at_rest(
         &self,
         index: usize,

@@ -24,7 +24,6 @@ impl Figure {
 
     /// Returns the scenario whose story should be verified. Notes that appear only for other values have their
     /// triggers removed, because the base run never reaches them.
-    #[doc(hidden)]
     #[must_use]
     pub fn scenario_to_verify(&self) -> Scenario {
         let mut scenario = self.base_scenario.clone();

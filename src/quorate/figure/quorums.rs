@@ -15,8 +15,6 @@ use crate::view::scene::{has_one_threshold, user_selected_groups};
 const EVENTS_PER_ADVANCE: u32 = 256;
 
 /// The point in a run that a Quorums figure shows.
-#[doc(hidden)]
-#[non_exhaustive]
 pub struct QuorumPicture<'a> {
     pub(crate) scenario: &'a Scenario,
     run: &'a dyn SimulatedRun,
@@ -233,14 +231,12 @@ fn format_node_list(nodes: NodeSet) -> LocalizedText {
 
 impl Figure {
     /// Sets the time to show. A Quorums figure draws and counts the faults that are active at that time.
-    #[doc(hidden)]
     #[must_use]
     pub fn with_time(self, requested_time: Option<Time>) -> Self {
         Self { requested_time, ..self }
     }
 
     /// Returns the time that was set with [`Self::with_time`].
-    #[doc(hidden)]
     #[must_use]
     pub const fn moment(&self) -> Option<Time> {
         self.requested_time

@@ -27,7 +27,6 @@ const OVERDUE_FACTOR: u64 = 2;
 
 /// A figure's description of a run's outcome.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct OutcomeStatement {
     /// The outcome in one sentence, using the author's node names.
     pub sentence: LocalizedText,

@@ -19,7 +19,6 @@ const KEYS_MAX: usize = 10;
 
 /// The result of checking a history.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Findings {
     /// The verdict, with the earliest failure.
     pub checked: LinearizabilityReport,
@@ -34,7 +33,6 @@ pub struct Findings {
 
 /// The result if registers start at 0 instead of nil, or at nil instead of another value.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct AlternativeInitialValue {
     /// The alternative initial value, formatted for display.
     pub initial: &'static str,
@@ -80,7 +78,6 @@ impl History {
     }
 
     /// Like [`History::examine`], but checks independent keys on up to `threads` threads. The result is the same.
-    #[doc(hidden)]
     #[must_use]
     pub fn examine_parallel(&self, threads: usize, budget: Budget) -> Findings {
         let mut checking = self.start_check(budget);

@@ -35,7 +35,6 @@ impl NilReads {
 /// # Ok::<(), quorate::history::BadHistory>(())
 /// ```
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Options {
     /// The format of the file.
     pub format: Option<Format>,

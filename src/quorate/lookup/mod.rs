@@ -19,7 +19,6 @@ use crate::catalogue::CLOSEST_SCENARIOS;
 use crate::model::Lang;
 use crate::scenario::{Scenario, exercises, gallery};
 use crate::survive::{CLUSTER_PRESETS, ClusterPreset, PRESET_NAME_PREFIX};
-#[doc(hidden)]
 pub use book::{BookHeading, BookIndex};
 use index::{Index, PartialMatch};
 pub use notes::search_notes;
@@ -28,7 +27,6 @@ use std::sync::OnceLock;
 
 /// A searchable scenario, exercise or example cluster.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct SearchItem {
     /// The name on the command line and in links.
     pub name: String,

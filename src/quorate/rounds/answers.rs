@@ -7,7 +7,6 @@ use crate::sim::{LossReason, SimulatedRun};
 
 /// How a voter responded in a round, or why no response arrived.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum VoterResponse {
     /// The vote was counted. In a round without a tally, the node received the request and did not reject it.
     Yes,

@@ -8,7 +8,6 @@ use crate::model::{NodeId, NodeSet, OutageCause, Phase, Rule, WritePath};
 
 /// The votes that a node has received and needs in a round.
 #[derive(Clone, Debug, Default)]
-#[non_exhaustive]
 pub struct VoteCount {
     /// The nodes whose votes were counted.
     pub granted_by: NodeSet,

@@ -38,7 +38,6 @@ impl Rounds {
     }
 
     /// Returns the part of the invariant that a tally violates, if any. It does not exempt flaws.
-    #[doc(hidden)]
     #[must_use]
     pub fn violated_invariant(
         &self,

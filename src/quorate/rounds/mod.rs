@@ -41,7 +41,6 @@ use std::ops::Range;
 
 /// The rounds and messages of a part of a run. Both refer to records by their index in the trace.
 #[derive(Debug, Default)]
-#[non_exhaustive]
 pub struct Rounds {
     /// The rounds, in the order in which they were found.
     pub rounds: Vec<Round>,
@@ -55,7 +54,6 @@ pub struct Rounds {
 
 /// A request that a node sends to other nodes, together with their replies.
 #[derive(Debug)]
-#[non_exhaustive]
 pub struct Round {
     /// The protocol's declaration of this kind of round, or `None` for an undeclared broadcast.
     pub kind: Option<&'static RoundKind>,
@@ -83,7 +81,6 @@ type RoundKeyValues = [Option<u32>; 3];
 
 /// The votes that one node has counted in a round.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct Tally {
     /// The node that counts the votes.
     pub node: NodeId,
@@ -103,7 +100,6 @@ pub struct Tally {
 
 /// How a round has ended.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum RoundResult {
     /// The requester reached a quorum and acted on it.
     Won,
@@ -130,7 +126,6 @@ impl RoundResult {
 
 /// A message from the trace, with its role in a round.
 #[derive(Clone, Copy, Debug)]
-#[non_exhaustive]
 pub struct RoundMessage {
     /// The index of the trace record in which the message was sent.
     pub send_record: usize,
@@ -154,7 +149,6 @@ pub struct RoundMessage {
 
 /// The role of a message in a round.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum MessageRole {
     /// A request or notification, as opposed to a reply.
     Request,

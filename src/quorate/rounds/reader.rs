@@ -199,7 +199,6 @@ impl<'a> RoundReader<'a> {
         self.found_rounds.rounds.len() - 1
     }
 
-    /// Whether a round is of this kind.
     pub(super) fn round_has_kind(&self, round: usize, kind: &RoundKind) -> bool {
         self.found_rounds.rounds[round].kind.is_some_and(|own| std::ptr::eq(own, kind))
     }

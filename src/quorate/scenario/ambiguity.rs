@@ -83,7 +83,6 @@ fn bit_mask(flags: impl Iterator<Item = bool>) -> u32 {
 }
 
 /// A part of a scenario file that may not mean what its author intended.
-#[doc(hidden)]
 #[derive(Clone, Debug)]
 pub struct Ambiguity {
     /// Says how the file is read, and how to spell out each reading.
@@ -103,7 +102,6 @@ pub(super) struct ReplacedId {
 
 impl Scenario {
     /// Returns the parts of the scenario's file that can be read in two ways.
-    #[doc(hidden)]
     #[must_use]
     pub fn ambiguities(&self) -> Vec<Ambiguity> {
         let of_run = |run: &Self, prefix| [run.ambiguous_units(prefix), run.unsupported_change(prefix)];

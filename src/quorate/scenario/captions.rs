@@ -14,7 +14,6 @@ pub(super) const CAPTIONS_FORM: ListForm<CaptionForm> = ListForm(CaptionForm, 0,
 
 /// The text that a figure shows for certain values of its control.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct FigureCaption {
     /// The control values that this caption covers, as written in the file. `None` covers all values that have no
     /// other caption.

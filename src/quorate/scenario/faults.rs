@@ -24,7 +24,6 @@ pub(crate) fn preempt_clean_shutdowns(faults: &mut [Fault]) {
 
 impl Scenario {
     /// Returns whether the protocol would still guarantee a property if a node also lost power.
-    #[doc(hidden)]
     #[must_use]
     pub fn guarantees_with_power_cut(&self, property: &str) -> bool {
         let kind = FaultKind::Crash { node: NodeId(0), amnesia: false, shutdown: Shutdown::PowerLoss };

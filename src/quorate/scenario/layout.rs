@@ -7,7 +7,6 @@ use crate::quorum::WellKnownSystem;
 
 /// The kind of diagram that displays a run.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum View {
     /// A diagram of the nodes and their state at the current playback time.
     #[default]

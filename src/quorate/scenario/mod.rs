@@ -6,7 +6,6 @@
 
 // These modules have their own translations, so they are declared before this module's translations.
 pub(crate) mod exercises;
-#[doc(hidden)]
 pub mod state;
 
 crate::model::translations!(crate::scenario);
@@ -41,11 +40,8 @@ mod votes;
 mod warnings;
 mod words;
 
-#[doc(hidden)]
 pub use crate::verdict::MissingQuorumOverlap;
-#[doc(hidden)]
 pub use ambiguity::Ambiguity;
-#[doc(hidden)]
 pub use captions::FigureCaption;
 pub use claims::claim::{Claim, ClaimBound, DecisionScope, EventPattern, FaultSelector};
 pub use claims::occurrences::OccurrenceIndex;
@@ -53,14 +49,11 @@ pub(crate) use claims::replay::describe_size_limit;
 pub use claims::replay::{ClaimResult, replay};
 pub(crate) use claims::review::grade_untrusted_copy;
 pub use claims::review::{StoryCheckResult, StoryChecker, StoryProblem, grade_goals, is_short};
-pub(crate) use claims::review::check_story;
 #[cfg(feature = "cli")]
 pub(crate) use claims::verify::CAPTIONS_FIELD;
 pub use claims::verify::Verification;
-#[doc(hidden)]
 pub use deviation::ScenarioDifference;
 pub(crate) use encoding::has_byte;
-#[doc(hidden)]
 pub use encoding::{DecodedText, decode_text};
 pub use error::{FoundInput, InputError};
 pub(crate) use faults::preempt_clean_shutdowns;
@@ -73,7 +66,6 @@ pub use format::document::{
     DEFAULT_NODE_COUNT, EDITABLE_FIELDS, from_json, register_readers, to_json, to_json_pretty,
 };
 pub(crate) use format::document::{check_version, fields_ignored_by_explorer, to_key_json};
-#[doc(hidden)]
 pub use format::document::{from_json_with_any_state, register_built_in_readers};
 pub(crate) use format::duration::{as_ms, parse_ms};
 pub(crate) use format::fence::FencedText;
@@ -83,7 +75,6 @@ pub use format::link::{
     LINK_MAX, from_address, from_link, goal_link_params, lesson_of, time_link_param, to_link,
 };
 pub(crate) use format::link::{decode_payload, encode_payload, fragment_of, link_param, parse_time};
-#[doc(hidden)]
 pub use format::link::{
     from_link_with_any_state, is_live_link, link_has_original, original_from_link, original_link_param,
     protocols_in_link,
@@ -102,7 +93,6 @@ pub use parameter::Parameter;
 pub use published::PUBLISHED_EXPERIMENTS;
 pub use quorum_notation::QuorumNotation;
 pub use recording::{Legend, Recording};
-#[doc(hidden)]
 pub use sandbox::NetworkCondition;
 pub use series::{SweepSpec, SweepStatistic};
 pub use side_by_side::{Fork, SecondProtocol};
@@ -115,7 +105,6 @@ pub use story::trigger::{StoryTrigger, Trigger};
 pub use story::unfit::UnfitPart;
 pub use story::{Goal, Question, ReaderTask, Solution, StoryStep};
 pub use tours::GalleryTour;
-#[doc(hidden)]
 pub use vocabulary::CustomNames;
 pub(crate) use words::words;
 pub use words::{LocalizedText, escape_controls};
@@ -148,7 +137,6 @@ pub struct Scenario {
     /// Custom node names, in node order. A node whose entry is missing or empty is named after its function or its ID.
     pub names: Vec<String>,
     /// The names of clients, values and roles.
-    #[doc(hidden)]
     pub vocabulary: CustomNames,
     /// The Byzantine nodes, each of which runs as two instances. Their twins take the IDs after the last node, in
     /// this order.
@@ -191,14 +179,12 @@ pub struct Scenario {
     /// The terms of the entries that each node starts with. Nodes beyond the end of the list start with none.
     pub logs: Vec<Vec<Term>>,
     /// Each node's starting state, apart from its log. Nodes beyond the end of the list use the default.
-    #[doc(hidden)]
     pub state: Vec<state::NodeState>,
     /// Whether timeouts and client retries happen only when triggered manually.
     pub timers_by_hand: bool,
     /// The clients and the requests that they send.
     pub clients: Vec<ClientPlan>,
     /// Whether clients write consecutive values (a, b, c) instead of skipping the values reserved for manual requests.
-    #[doc(hidden)]
     pub consecutive_values: bool,
     /// The faults, enabled or not.
     pub faults: Vec<Fault>,
@@ -213,7 +199,6 @@ pub struct Scenario {
     /// The story steps that narrate the run.
     pub story: Vec<StoryStep>,
     /// The captions that a figure shows for the values of its control.
-    #[doc(hidden)]
     pub captions: Vec<FigureCaption>,
     /// A parameter sweep, which specifies the fields to vary and what to measure.
     pub sweep: Option<Box<SweepSpec>>,
@@ -289,7 +274,6 @@ impl Scenario {
     }
 
     /// Returns the IDs of the settings that, apart from the votes, determine the outcome of a run.
-    #[doc(hidden)]
     pub fn key_setting_ids(&self) -> impl Iterator<Item = &'static str> + use<> {
         self.entry.deciding.iter().chain(self.entry.other_key_settings).copied()
     }
@@ -362,7 +346,6 @@ impl Scenario {
 
     /// Says what the real system does with settings that cannot work as intended. The run does the same, so this is a
     /// note and not one of the [warnings](Self::warnings).
-    #[doc(hidden)]
     #[must_use]
     pub fn settings_warning(&self) -> Option<Witness> {
         self.entry.setup_warning?(&Setup::new(&self.rule(), &self.topology(), &self.settings))

@@ -11,7 +11,6 @@ const FAULT_DURATION_MIN: Span = Span::ms(1);
 
 /// A numeric parameter of a scenario. Times are in µs. Faults, phases and settings are identified by index.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Parameter {
     /// The start time of a fault, keeping its duration fixed.
     Fault(usize),
@@ -44,7 +43,6 @@ impl Parameter {
     }
 
     /// Returns the top-level JSON field that contains the parameter.
-    #[doc(hidden)]
     #[must_use]
     pub const fn json_field(self) -> &'static str {
         match self {
@@ -90,7 +88,6 @@ impl Parameter {
 
     /// Returns the parameter's setting and `value` converted to its type, or `None` if the parameter is not a
     /// setting or the value is invalid.
-    #[doc(hidden)]
     #[must_use]
     pub fn setting(self, scenario: &Scenario, value: u64) -> Option<(&'static Setting, SettingValue)> {
         let Self::Setting(index) = self else { return None };

@@ -5,7 +5,6 @@ use super::ambiguity::Omissions;
 /// Records which phases have an explicitly set (pinned) threshold, even one that equals the default, and which have
 /// the quorum rule `dual`. This does not affect the run, so all values compare equal.
 #[derive(Clone, Copy, Debug, Default)]
-#[non_exhaustive]
 pub struct QuorumNotation {
     /// A bit mask of the phases whose quorum thresholds are pinned, so that weight changes do not recompute them.
     pub(super) pinned_phases: u8,

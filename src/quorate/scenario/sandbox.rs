@@ -22,7 +22,6 @@ const REGION_LATENCIES: [([usize; 2], u64); 3] = [([0, 1], 32), ([0, 2], 40), ([
 const PPM_PER_PERCENT: u64 = 10_000;
 
 /// A fault on all links between nodes, which the sandbox sets with a slider.
-#[doc(hidden)]
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum NetworkCondition {
     /// The extra delay of every message, in ms.
@@ -109,7 +108,6 @@ fn default_clients(scenario: &Scenario) -> Vec<ClientPlan> {
 
 impl Scenario {
     /// Creates the initial scenario of a protocol's sandbox.
-    #[doc(hidden)]
     #[must_use]
     pub fn sandbox(entry: &'static Entry) -> Self {
         Self {
@@ -168,14 +166,12 @@ impl Scenario {
     }
 
     /// Returns whether all nodes have the same job, and there is one for each region.
-    #[doc(hidden)]
     #[must_use]
     pub fn can_have_regions(&self) -> bool {
         self.entry.sandbox.is_symmetric && self.weights.len() >= REGIONS.len()
     }
 
     /// Returns the language in which the sites are named, if they are the sandbox's three regions.
-    #[doc(hidden)]
     #[must_use]
     pub fn regions_lang(&self) -> Option<Lang> {
         let has_regions = |lang: &Lang| REGIONS.iter().all(|name| self.site(name.get(*lang)).is_some());

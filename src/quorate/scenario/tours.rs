@@ -28,9 +28,6 @@ const FAMOUS_SCENARIOS: [&str; 10] = [
 ];
 
 impl GalleryTour {
-    /// All tours, in menu order.
-    const ALL: [Self; 3] = [Self::Start, Self::Break, Self::Famous];
-
     /// Returns the scenarios in this tour.
     #[must_use]
     pub fn scenarios(self) -> Vec<&'static Scenario> {

@@ -44,7 +44,6 @@ pub(super) struct ClientNames {
 impl Scenario {
     /// Marks text as written by the author, so that [`Names::apply`](crate::model::Names::apply) does not treat it
     /// as generated text.
-    #[doc(hidden)]
     #[must_use]
     pub fn mark_as_authored(&self, text: &str) -> String {
         if self.has_aliases() { self.names(Lang::En).mark_as_authored(text) } else { text.to_owned() }
@@ -176,7 +175,6 @@ impl Scenario {
 
     /// Returns a legend for the IDs in a trace that the author cannot guess. It covers named values, and also nodes
     /// if one node is named with another's ID.
-    #[doc(hidden)]
     #[must_use]
     pub fn trace_legend(&self, lang: Lang) -> Option<String> {
         let (names, is_ambiguous) =

@@ -16,7 +16,6 @@ fn phase_bit(phase: usize) -> u8 {
 
 impl Scenario {
     /// Returns whether a phase's threshold stays fixed when a weight changes.
-    #[doc(hidden)]
     #[must_use]
     pub fn is_threshold_pinned(&self, phase: usize) -> bool {
         self.as_written.pinned_phases & phase_bit(phase) != 0
@@ -141,14 +140,12 @@ impl Scenario {
     }
 
     /// Returns the heaviest node if the protocol is Byzantine fault tolerant and that node alone can fork the log.
-    #[doc(hidden)]
     #[must_use]
     pub fn node_that_can_fork_alone(&self) -> Option<NodeId> {
         QuorumConfiguration::new(self.spec(), vec![self.votes()]).node_able_to_fork_alone()
     }
 
     /// Returns the first pair of quorums that must overlap but are disjoint, in any voting group.
-    #[doc(hidden)]
     #[must_use]
     pub fn find_disjoint_quorums(&self) -> Option<MissingQuorumOverlap> {
         QuorumConfiguration::new(self.spec(), self.rules()).disjoint_quorums()

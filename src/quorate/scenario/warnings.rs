@@ -6,14 +6,12 @@ use crate::sim::FaultKind;
 
 impl Scenario {
     /// Returns every way in which the run or its texts may differ from what the author wrote.
-    #[doc(hidden)]
     #[must_use]
     pub fn warnings(&self) -> Vec<LocalizedText> {
         self.ambiguities().into_iter().map(|ambiguity| ambiguity.cause).chain(self.unused_input()).collect()
     }
 
     /// Describes the parts of the scenario that have only one reading, but that the run does not follow.
-    #[doc(hidden)]
     #[must_use]
     pub fn unused_input(&self) -> Vec<LocalizedText> {
         // A recording is played, and not simulated.
@@ -33,7 +31,6 @@ impl Scenario {
     }
 
     /// Says which weights or settings the protocol cannot use.
-    #[doc(hidden)]
     #[must_use]
     pub fn ignored_setup(&self) -> Option<Witness> {
         let ignored = self.entry.details()?.ignored_setup?;

@@ -34,7 +34,6 @@ pub(super) struct ScriptInput {
 /// One recorded step of a node, with its input and outcome.
 #[derive(Debug)]
 pub(super) struct JournalEntry {
-    /// The entry's index in the journal.
     pub(super) index: usize,
     /// The index of the node's previous step, or `None` if this step starts the node.
     previous_step: Option<usize>,

@@ -46,7 +46,6 @@ pub fn defect(run: &dyn SimulatedRun) -> Option<(u32, &Violation)> {
 }
 
 /// Returns whether a defect is a wall-clock timeout, which does not prove that the script is wrong.
-#[doc(hidden)]
 #[must_use]
 pub fn is_wall_clock_timeout(defect: &Witness) -> bool {
     defect.args.contains(&("cause", WALL_CLOCK_TIMEOUT_MESSAGE.into()))

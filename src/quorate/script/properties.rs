@@ -18,7 +18,7 @@ impl Listed for ScriptNode {
         about: ProtocolSummary { solves: &[Problem::Register], ..Details::of::<Self>().about },
         properties: || {
             vec![
-                Box::new(WellBehaved::default()),
+                Box::new(WellBehaved),
                 Box::new(AdaptedProperty(ScriptElectionSafety::new(), explain_two_leaders)),
                 Box::new(AdaptedProperty(LogMatching::new(), explain_log_mismatch)),
                 Box::new(AdaptedProperty(

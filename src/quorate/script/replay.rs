@@ -135,7 +135,6 @@ pub(crate) struct HandlerCall {
 
 /// Selects the script statement, within one handler call, whose line number is to be found.
 pub(crate) enum LineProbe {
-    /// The first write to the log.
     FirstLogWrite,
     /// The first write to this field of `node.disk`.
     FirstFieldWrite(String),

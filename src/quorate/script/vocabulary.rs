@@ -61,7 +61,7 @@ fn name_literals(source: &str) -> impl Iterator<Item = (&str, &str, &str)> {
         let (name, after) =
             rest.split_at(rest.find(|c: char| !c.is_alphanumeric() && !"_-.:?! ".contains(c))?);
         let is_name = name.len() <= NAME_MAX && name.starts_with(char::is_alphanumeric);
-        Some((before, name, after.strip_prefix(quote)?)).filter(|_| is_name)
+        is_name.then_some((before, name, after.strip_prefix(quote)?))
     })
 }
 

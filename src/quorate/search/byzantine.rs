@@ -130,7 +130,7 @@ fn forge_messages(draft: &mut ScheduleBuilder) {
     let (trial, spec) = (TrialRunSummary::from_scenario(&draft.scenario), draft.scenario.spec());
     let lie = |sent: &ObservedMessage, how| {
         let (name, kind) = (sent.message, spec.messages[usize::from(sent.type_code)].name);
-        Some(Lie::Message { from: name.from, to: name.to, kind, nth: name.nth, how }).filter(|_| !name.copy)
+        (!name.copy).then_some(Lie::Message { from: name.from, to: name.to, kind, nth: name.nth, how })
     };
     let can_forge =
         |sent: &&ObservedMessage| lie(sent, Forgery::Value).is_some_and(|lie| draft.scenario.can_tell(lie));

@@ -42,6 +42,6 @@ pub(crate) use explorer_scope::Unexplored;
 pub use find::{Coverage, FailingSchedule, Finder, FinderStatus, Options, Shard};
 pub(crate) use mutations::with_events_delayed;
 pub use schedule::Schedules;
+pub(crate) use shrink::count_notable_events;
 pub(crate) use shrink::truncate_scenario;
 pub use shrink::{ShrinkResult, Shrinker};
-pub(crate) use shrink::count_notable_events;

@@ -60,7 +60,7 @@ impl RareEventSchedule {
             let Some(event) = pick_event(&mut other, &plain, period) else { continue };
             let when = event.at.0 + other.random_duration_in_quarter_delays(0, 4);
             // Usually mutate a message to or from the same node.
-            let near = Some(RuleEvent { peer: event.node, ..event }).filter(|_| !other.one_in(4));
+            let near = (!other.one_in(4)).then_some(RuleEvent { peer: event.node, ..event });
             if other.one_in(4) {
                 apply_random_mutation(&mut other, &plain, near, when);
             } else {

@@ -189,7 +189,6 @@ impl Session {
     }
 
     /// The edits to the opened scenario that can be undone, latest first. Each is the scenario before and after it.
-    #[doc(hidden)]
     pub fn recent_edits(&self) -> impl Iterator<Item = (&Scenario, &Scenario)> {
         let states =
             self.undo.iter().rev().take_while(|state| Rc::ptr_eq(&state.original, &self.opened_scenario));
@@ -198,7 +197,6 @@ impl Session {
     }
 
     /// Clears the undo and redo lists.
-    #[doc(hidden)]
     pub fn clear_history(&mut self) {
         self.undo.clear();
         self.redo.clear();

@@ -42,7 +42,6 @@ impl SessionLoader {
     }
 
     /// Like `new`, but for a live session, whose run is extended as the playhead advances.
-    #[doc(hidden)]
     #[must_use]
     pub fn live(scenario: Scenario, at: Option<Time>, clock: WallClock) -> Self {
         Self { session: Session::new_uncomputed(scenario.into_live(), at, clock, true), slices_computed: 0 }

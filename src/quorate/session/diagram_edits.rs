@@ -87,14 +87,12 @@ impl Session {
     }
 
     /// Returns the edits that end all active network faults.
-    #[doc(hidden)]
     #[must_use]
     pub fn edits_to_repair_network(&self) -> Vec<FaultEdit> {
         self.edits_to_end_faults(|kind| kind.affects_network().then(Vec::new))
     }
 
     /// Returns the edits that end the active stalls of a node's disk.
-    #[doc(hidden)]
     #[must_use]
     pub fn repairing_disk(&self, node: NodeId) -> Vec<FaultEdit> {
         self.edits_to_end_faults(|kind| (*kind == FaultKind::DiskStall { node }).then(Vec::new))

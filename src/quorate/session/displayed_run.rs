@@ -98,7 +98,6 @@ impl DisplayedRun {
 
     /// Returns the round at the playhead, which is described once for each event. It is `None` until the page has
     /// loaded the code for rounds.
-    #[doc(hidden)]
     #[must_use]
     pub fn current_round(&self, lang: Lang) -> Option<Rc<CurrentRound>> {
         let (event, mut known) = (self.frame.event, self.round.borrow_mut());
@@ -110,7 +109,6 @@ impl DisplayedRun {
     }
 
     /// Returns the verdict for the part of the displayed run that has been computed.
-    #[doc(hidden)]
     #[must_use]
     pub fn verdict(&self) -> RunVerdict {
         RunSummary::if_finished(self.run())
@@ -118,7 +116,6 @@ impl DisplayedRun {
     }
 
     /// Returns the verdict badge to display at the playhead.
-    #[doc(hidden)]
     #[must_use]
     pub fn badge(&self) -> VerdictBadge {
         VerdictBadge::from_verdict(&self.verdict(), self.run(), &self.frame)

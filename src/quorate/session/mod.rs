@@ -42,14 +42,11 @@ pub use command::{Applied, Command, GestureId, History, Lesson, Open, Playback, 
 pub use compute::{SessionLoader, WallClock};
 pub use displayed_run::{DisplayedRun, Side};
 pub use edit::{Edit, FaultEdit, ManualEdit, MessageAction, SetupEdit, TextEdit, VotesEdit};
-#[doc(hidden)]
 pub use narration::register_narration;
 pub use narrator::{GoalProgress, NarrationView, QuestionResponse};
-#[doc(hidden)]
 pub use original::WhatChanged;
 pub use perform::register_editors;
 pub use playback::{PlaybackState, Speed};
-#[doc(hidden)]
 pub use reconcile::fill;
 pub use selection::Selection;
 pub use state::StateEdit;
@@ -272,7 +269,6 @@ impl Session {
     }
 
     /// The time of the next unanswered question. What happens after it would give away the answer.
-    #[doc(hidden)]
     #[must_use]
     pub fn next_question_time(&self) -> Option<Time> {
         self.narrator.next_question(&self.focused().scenario).map(|stop| stop.at)

@@ -119,7 +119,6 @@ impl Session {
 
     /// Returns whether the run is playing up to the point where the reader's goal is met. The goal only counts as
     /// reached once playback gets there.
-    #[doc(hidden)]
     #[must_use]
     pub const fn is_playing_to_goal(&self) -> bool {
         self.playback.playing && self.playback.play_to_goal.is_some()

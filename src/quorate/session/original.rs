@@ -23,7 +23,6 @@ use std::sync::Arc;
 
 /// The edits to a displayed run and their effects, as shown in the **What changed** table.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct WhatChanged {
     /// The original scenario, with as many nodes as the edited one.
     pub original: Rc<Scenario>,
@@ -163,7 +162,6 @@ impl Session {
 
     /// Returns the edits to the focused run and their effects. While a new run is being computed, the result
     /// describes the displayed run.
-    #[doc(hidden)]
     #[must_use]
     pub fn what_changed(&self) -> Option<&Rc<WhatChanged>> {
         // An author's edits build a lesson, so they are not compared with the original.
@@ -173,7 +171,6 @@ impl Session {
     }
 
     /// Like `what_changed`, but returns `None` unless the headline is displayed instead of the narrator's caption.
-    #[doc(hidden)]
     #[must_use]
     pub fn what_changed_for_headline(&self) -> Option<&Rc<WhatChanged>> {
         let is_narrated =

@@ -91,7 +91,6 @@ impl Session {
 
     /// Returns whether unpinned thresholds are recomputed when weights change. During a goal all thresholds are
     /// pinned, as they are in its solution.
-    #[doc(hidden)]
     #[must_use]
     pub fn thresholds_follow_weights(&self) -> bool {
         self.active_goal.is_none() && self.may_edit("thresholds")
@@ -99,7 +98,6 @@ impl Session {
 
     /// Returns the focused scenario, prepared so that [`Parameter::with`] produces the same runs as setting the
     /// parameter in this session.
-    #[doc(hidden)]
     #[must_use]
     pub fn scenario_for_sweep(&self) -> Scenario {
         self.with_pinned_thresholds(&self.focused().scenario)
@@ -107,7 +105,6 @@ impl Session {
 
     /// Returns the value nearest to `value` that does not change any node's name, role or shard. This limit does
     /// not apply if the current goal's solution makes such a change.
-    #[doc(hidden)]
     #[must_use]
     pub fn clamp_to_preserve_roles(&self, parameter: Parameter, value: u64) -> u64 {
         let is_refused =

@@ -23,7 +23,6 @@ impl Speed {
     /// The fastest playback speed, as a ratio of simulated time to wall-clock time.
     pub const MOST: f64 = 10.0;
     /// The default ratio for a live run, which has no narrator to choose the speed.
-    #[doc(hidden)]
     pub const LIVE_RATIO: f64 = 0.07;
 }
 

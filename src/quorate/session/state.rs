@@ -44,14 +44,12 @@ pub(super) struct StateEditor {
 
 impl Session {
     /// Returns whether the starting state editor is displayed instead of the diagram.
-    #[doc(hidden)]
     #[must_use]
     pub const fn is_state_editor_shown(&self) -> bool {
         self.state_editor.is_open || self.state_editor.is_state_invalid
     }
 
     /// Whether the starting state violates an invariant, so that the run must be neither played nor shown.
-    #[doc(hidden)]
     #[must_use]
     pub const fn has_invalid_starting_state(&self) -> bool {
         self.state_editor.is_state_invalid
@@ -59,7 +57,6 @@ impl Session {
 
     /// Returns whether the analysis of the starting state (such as who can win an election) is hidden because the
     /// presenter has not revealed it yet.
-    #[doc(hidden)]
     #[must_use]
     pub const fn hides_state_analysis(&self) -> bool {
         self.is_in_present_mode && !self.state_editor.is_analysis_revealed

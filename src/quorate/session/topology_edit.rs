@@ -10,7 +10,6 @@ use crate::survive::{Cluster, initial_playhead_time};
 
 /// An edit to a scenario's sites, node config or Byzantine nodes. Sites are identified by name.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub enum TopologyEdit {
     /// Moves nodes to a site, creating the site if necessary. An empty name removes the nodes from their sites.
     Put(NodeSet, String),

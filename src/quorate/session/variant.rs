@@ -73,7 +73,6 @@ impl Session {
     }
 
     /// Returns the first question that the scenario's file left open. Opening one of its readings answers it.
-    #[doc(hidden)]
     #[must_use]
     pub fn ambiguity(&self) -> Option<Ambiguity> {
         let lesson = self.active_goal.as_ref().map_or(&self.scenario, |task| &task.scenario);

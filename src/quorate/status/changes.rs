@@ -18,7 +18,6 @@ pub(crate) struct CurrentChange<'a> {
 
 /// What the votes panel says about the latest change of weights.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct ChangeNote {
     /// The sentences, which refer to nodes by ID.
     pub text: LocalizedText,

@@ -16,7 +16,6 @@ const SERIES_GAP_MAX: Span = Span::ms(500);
 
 /// The two figures that the sandbox shows below the weights.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct LiveFigures {
     /// The time from request to reply of the last successful write.
     pub write_time: Option<Span>,
@@ -27,7 +26,6 @@ pub struct LiveFigures {
 
 /// Where the quorum of a write comes from, in a cluster with several sites. Sites are given by index.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct WriteRoute {
     /// The site of the node that handles the writes.
     pub home: usize,

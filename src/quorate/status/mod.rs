@@ -62,7 +62,6 @@ impl ServiceState {
 
 /// The two sides of a partition, only one of which can serve requests.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct PartitionSides {
     /// The servers on the side that stays available.
     pub available: NodeSet,
@@ -74,7 +73,6 @@ pub struct PartitionSides {
 
 /// The facts about the cluster at the playhead. They are coarse, so that they rarely change.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct StatusFacts {
     /// The overall state of the cluster.
     pub state: ServiceState,
@@ -109,7 +107,6 @@ pub struct StatusFacts {
 
 /// The facts about a live run at the playhead, and the text that the page displays for them.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct LiveStatus {
     /// The facts from which the text is generated.
     pub facts: StatusFacts,

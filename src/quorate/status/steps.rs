@@ -26,7 +26,6 @@ const LOOKBACK_PAGES: f64 = 0.5;
 
 /// The caption for one step of a live run in Present mode.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct LiveStep {
     /// The number of the step's event.
     pub event: u32,

@@ -53,7 +53,6 @@ mod tests;
 pub use answer::answer;
 #[cfg(feature = "cli")]
 pub(crate) use answer::{unconfirmed_assumptions, with_notes};
-#[doc(hidden)]
 pub use import::import_files;
 pub use import::{ImportedCluster, import, is_cluster};
 pub(crate) use links::PRESET_NAME_PREFIX;
@@ -64,8 +63,10 @@ pub(crate) use links::{preset_scenario, with_redacted_cluster};
 pub use model::analysis::Assumption;
 #[cfg(feature = "cli")]
 pub(crate) use model::private::without_logins;
-pub use model::{Answer, Attribute, Cluster, ClusterCapabilities, FailedComponent, FailureStep, InterSiteLatency, Member, OptionKind, OptionSpec, STEPS_MAX, System};
-pub(crate) use model::{NAME_MAX, NODES_MAX, RACKS_MAX, SITES_MAX};
+pub use model::{
+    Answer, Attribute, Cluster, ClusterCapabilities, FailedComponent, FailureStep, InterSiteLatency, Member,
+    OptionKind, OptionSpec, STEPS_MAX, System,
+};
 pub use presets::{CLUSTER_PRESETS, ClusterPreset};
 pub use runs::{compare_settings, describe_client_impact, initial_playhead_time, steady_state_time};
 pub(crate) use runs::{has_row_schedule, reason_not_simulated};

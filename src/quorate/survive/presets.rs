@@ -4,7 +4,6 @@ use crate::model::Text;
 
 /// A built-in example cluster.
 #[derive(Clone, Copy, Debug)]
-#[non_exhaustive]
 pub struct ClusterPreset {
     /// The ID used on the command line and in links.
     pub id: &'static str,

@@ -283,7 +283,7 @@ fn parse_range_bounds(text: &str) -> Option<(f64, f64)> {
 fn parse_counted_range(text: &str) -> Option<(f64, f64, &str)> {
     let (range, count) = text.split_once('/')?;
     let (from, to) = parse_range_bounds(range)?;
-    Some((from, to, count.trim())).filter(|_| !count.trim().is_empty())
+    (!count.trim().is_empty()).then_some((from, to, count.trim()))
 }
 
 /// Expands a range into evenly spaced numbers, including both bounds.

@@ -27,7 +27,6 @@ pub use axis::{Axis, RandomizedField};
 pub(crate) use group::{GroupAccumulator, group_key};
 pub use group::{SweepGroup, group_samples};
 pub use metric::SweepMetric;
-#[doc(hidden)]
 pub use ranges::{OutcomeRange, RangeSearch};
 
 use axis::invalid_axis_error;
@@ -236,7 +235,10 @@ impl Sweep {
     ///
     /// # Errors
     /// Fails if a value or a bound of a range is invalid for its field.
-    pub(crate) fn with_randomized_fields(self, randomized_fields: Vec<RandomizedField>) -> Result<Self, InputError> {
+    pub(crate) fn with_randomized_fields(
+        self,
+        randomized_fields: Vec<RandomizedField>,
+    ) -> Result<Self, InputError> {
         let fits = |field: &RandomizedField, value: &Value| {
             let mut document = self.scenario_json.clone();
             field.axis.set_field(&mut document, value)?;

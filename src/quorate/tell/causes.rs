@@ -23,7 +23,6 @@ const FAULT_RECORD_KINDS: [RecordKind; 6] = [
 
 /// A step in a causal chain.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct CausalStep {
     /// The index of the trace record that describes the step. [`view::record_caption`] returns its caption.
     pub record: usize,

@@ -28,20 +28,17 @@ pub(super) static SCRIPT_FAILURE_NARRATOR: LazyTable<ScriptFailureNarrator> = La
 
 /// Registers the functions that narrate script failures. This is needed when the wasm is split into lazily loaded
 /// parts.
-#[doc(hidden)]
 pub fn register_script_failure_narrator() {
     SCRIPT_FAILURE_NARRATOR.register();
 }
 
 /// Returns the event index and source line of the faulty step in a script's finished run.
-#[doc(hidden)]
 #[must_use]
 pub fn faulty_event_and_line(scenario: &Scenario, run: &dyn SimulatedRun) -> Option<(u32, u32)> {
     cached_diagnosis(scenario, run).and_then(|found| Some((found.event, found.line?)))
 }
 
 /// Returns the event index of the faulty step in a script's finished run, even if its source line is unknown.
-#[doc(hidden)]
 #[must_use]
 pub fn faulty_event(scenario: &Scenario, run: &dyn SimulatedRun) -> Option<u32> {
     cached_diagnosis(scenario, run).map(|found| found.event)

@@ -275,13 +275,6 @@ impl Narration {
         self.computed_until
     }
 
-    /// Returns the index of the latest narration step at or before `event`. If several steps share an event,
-    /// returns the first of them.
-    #[must_use]
-    fn at(&self, event: u32) -> Option<usize> {
-        self.step_index_at((Time(u64::MAX), event))
-    }
-
     /// Returns the index of the latest narration step at or before the playback position `now`, which is a time and
     /// an event number.
     pub(crate) fn step_index_at(&self, now: (Time, u32)) -> Option<usize> {
@@ -326,7 +319,6 @@ impl NarrationStep {
 
     /// Returns whether the nodes are highlighted because they took a faulty step, which is the only reason for
     /// highlighting outside a story.
-    #[doc(hidden)]
     #[must_use]
     pub fn blames_highlighted_nodes(&self, highlighted: NodeSet) -> bool {
         self.said.story_step_index().is_none() && highlighted != NodeSet::EMPTY
@@ -334,7 +326,6 @@ impl NarrationStep {
 
     /// Returns the message to which the author has anchored this step. The diagram must show it even if it is a
     /// heartbeat.
-    #[doc(hidden)]
     #[must_use]
     pub fn anchor_message(&self, scenario: &Scenario, frame: &Frame) -> Option<MessageName> {
         let story_steps =

@@ -6,7 +6,6 @@ use crate::sim::SimulatedRun;
 
 /// Two quorums that are required to overlap but are disjoint.
 #[derive(Clone, Copy, Debug)]
-#[non_exhaustive]
 pub struct MissingQuorumOverlap {
     /// The two quorums.
     pub quorums: [NodeSet; 2],

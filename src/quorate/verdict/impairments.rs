@@ -51,7 +51,6 @@ impl ImpairmentKind {
 
 /// The effect and time range of a fault, simplified for use in explanations.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Impairment {
     /// The fault's effect.
     pub kind: ImpairmentKind,

@@ -45,7 +45,6 @@ use crate::sim::SimulatedRun;
 use serde::{Deserialize, Serialize};
 
 /// Returns whether the reply to `operation` caused `violation`.
-#[doc(hidden)]
 #[must_use]
 pub fn is_violating_reply(operation: &crate::sim::Operation, violation: &crate::model::Violation) -> bool {
     let is_own = |arg| matches!(arg, crate::model::Arg::Deed(deed) if deed.command == operation.command);
@@ -144,7 +143,6 @@ impl Finding {
 
 /// The combined results of all checks on a run.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct RunVerdict {
     /// The findings, most severe first. Findings of the same kind are in chronological order.
     pub findings: Vec<Finding>,
@@ -199,7 +197,6 @@ pub(crate) fn skipped_checks(run: &dyn SimulatedRun) -> Vec<InconclusivePeriod> 
 
 /// Describes which properties were not checked and why, or returns `None` if `checks` is empty. Each item is a
 /// property name and the reason in English.
-#[doc(hidden)]
 #[must_use]
 pub fn describe_skipped_checks<'a>(
     checks: impl IntoIterator<Item = (&'a str, &'a str)>,

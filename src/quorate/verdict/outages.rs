@@ -23,7 +23,6 @@ const PLACEHOLDER_OUTAGE_LENGTH: Span = Span(1);
 
 /// A part of an outage that has one cause.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct OutagePhase {
     /// The time and event number at which the phase starts.
     pub from: (Time, u32),
@@ -33,7 +32,6 @@ pub struct OutagePhase {
 
 /// An interval after start-up in which no node of a shard could acknowledge a write.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Outage {
     /// The nodes of the affected shard, or all nodes if the cluster is not sharded.
     pub shard: NodeSet,

@@ -22,7 +22,6 @@ pub enum RequestStatus {
 
 /// A request with its outcome.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct RequestSummary {
     /// The request, with the times at which it was sent and ended.
     pub operation: Operation,

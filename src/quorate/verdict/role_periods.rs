@@ -6,7 +6,6 @@ use crate::sim::{Record, RecordDetail, RecordKind, SimulatedRun};
 
 /// A period during which a node is a leader, holds a lock or is in doubt.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct RolePeriod {
     /// The node that has the role.
     pub node: NodeId,
@@ -17,7 +16,6 @@ pub struct RolePeriod {
     /// The time and event number at which the period ends, or `None` if it lasts until the end of the run.
     pub until: Option<(Time, u32)>,
     /// For a lock holder that has crashed, the time until which its lease keeps the lock from the next holder.
-    #[doc(hidden)]
     pub lease_end: Option<Time>,
 }
 

@@ -14,7 +14,6 @@ use std::sync::Arc;
 
 /// The analysis of a run, including its verdict, requests, outages and leaders.
 #[derive(Clone, Debug, Default, PartialEq)]
-#[non_exhaustive]
 pub struct RunSummary {
     /// The violations, lost writes and skipped checks.
     pub verdict: RunVerdict,

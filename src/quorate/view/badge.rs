@@ -9,7 +9,6 @@ use std::cmp::Reverse;
 /// The contents of the verdict badge. The outcome always applies to the whole run. The playhead only determines
 /// whether a failure is shown as past or upcoming.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct VerdictBadge {
     /// The badge's style. Never [`StatusStyle::Open`].
     pub style: StatusStyle,

@@ -29,7 +29,6 @@ pub(crate) fn register_round_describer() {
 
 /// What the cluster is doing or waiting for. Its texts use the nodes' display names.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct CurrentRound {
     /// The start of the caption, such as `Election, term 2:`. It is empty if no recent round was found.
     pub title: String,

@@ -28,12 +28,6 @@ impl MessageColour {
             Self::Red => 8,
         }
     }
-
-    /// The CSS class of the colour.
-    #[must_use]
-    const fn class(self) -> &'static str {
-        ["hue-0", "hue-1", "hue-2", "hue-3", "hue-4", "hue-5", "hue-6", "grey", "red"][self.index()]
-    }
 }
 
 /// Returns the colour of a message: grey for a heartbeat, red for a rejection, and otherwise the colour of its epoch.
@@ -129,9 +123,5 @@ mod tests {
             [MessageColour::Hue(3), MessageColour::Hue(3), MessageColour::Red, MessageColour::Grey]
         );
         assert_eq!(of(200), MessageColour::Grey, "an unknown code is drawn, not a panic");
-        assert_eq!(
-            (MessageColour::Grey.class(), MessageColour::Red.class(), MessageColour::Hue(3).class()),
-            ("grey", "red", "hue-3")
-        );
     }
 }

@@ -4,7 +4,7 @@ use crate::explain::diff;
 use crate::model::Lang;
 use crate::sim::SimulatedRun;
 use crate::verdict::RunSummary;
-use crate::wording::{BEFORE_AND_NOW, SAME_OUTCOME, describe_difference};
+use crate::wording::{SAME_OUTCOME, describe_difference};
 use std::sync::Arc;
 
 /// The maximum number of trace records in a run that can be summarised.
@@ -21,16 +21,11 @@ impl ComparableSummary {
         (run.trace().records().len() <= RECORDS_MAX).then(|| Self(RunSummary::of(run)))
     }
 
-    /// Describes the most important difference from `before` in one sentence. Lost writes and violations take
-    /// priority, followed by whether the cluster is stuck, the result, failed requests, outages and leaders.
+    /// Describes the most important difference from `before` in one sentence, and calls the two runs by `names`. Lost
+    /// writes and violations take priority, followed by whether the cluster is stuck, the result, failed requests,
+    /// outages and leaders.
     #[must_use]
-    fn describe_change(&self, before: &Self, lang: Lang) -> String {
-        self.describe_change_with_names(before, BEFORE_AND_NOW.map(|name| name.get(lang)), lang)
-    }
-
-    /// Like `describe_change`, but calls the two runs by `names` instead of *before* and *now*.
-    #[must_use]
-    pub fn describe_change_with_names(&self, before: &Self, names: [&str; 2], lang: Lang) -> String {
+    pub fn describe_change(&self, before: &Self, names: [&str; 2], lang: Lang) -> String {
         let differences = diff(&before.0, &self.0);
         differences.first().map_or_else(
             || SAME_OUTCOME.get(lang).to_owned(),

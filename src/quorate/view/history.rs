@@ -172,12 +172,6 @@ impl LaneHistory {
         self.lanes.len()
     }
 
-    /// The time up to which the history is known.
-    #[must_use]
-    pub(crate) const fn until(&self) -> Time {
-        self.until
-    }
-
     /// Returns a node's segments that overlap a time range, in chronological order.
     #[must_use]
     pub fn lane(&self, node: NodeId, from: Time, until: Time) -> &[LaneSegment] {

@@ -50,19 +50,7 @@ pub struct LinearizationRef<'a> {
 
 /// A cell for every register that was used by the time `now`, sorted by name.
 #[must_use]
-pub(crate) fn memory_cells(
-    operations: &[Operation],
-    linearization: LinearizationRef<'_>,
-    now: Time,
-    lang: Lang,
-) -> Vec<MemoryCell> {
-    memory_cells_with_literals(KeyValueLiterals::NONE, operations, linearization, now, lang)
-}
-
-/// Like `memory_cells`, but displays the original keys and values from a real system.
-#[doc(hidden)]
-#[must_use]
-pub fn memory_cells_with_literals(
+pub fn memory_cells(
     literals: &KeyValueLiterals,
     operations: &[Operation],
     linearization: LinearizationRef<'_>,
@@ -153,7 +141,7 @@ mod tests {
         ];
         let points = [Some(20_000), Some(25_000), Some(50_000)];
         let linearization = LinearizationRef { order: &[0, 1, 2], points: &points, stuck: None };
-        let at = |now| memory_cells(&all, linearization, Time::ms(now), Lang::En);
+        let at = |now| memory_cells(KeyValueLiterals::NONE, &all, linearization, Time::ms(now), Lang::En);
         assert_eq!(at(5), []);
         let [cell] = &at(16)[..] else { panic!("one register") };
         assert_eq!((cell.value, cell.since, cell.around.len()), (None, None, 2));
@@ -164,14 +152,15 @@ mod tests {
         let [cell] = &at(60)[..] else { panic!("one register") };
         assert_eq!((cell.value, cell.around.len(), cell.broken), (Some(Value(2)), 1, false));
         let linearization = LinearizationRef { stuck: Some((1, Time::ms(40))), ..linearization };
-        assert!(memory_cells(&all, linearization, Time::ms(40), Lang::En)[0].broken);
-        assert!(!memory_cells(&all, linearization, Time::ms(39), Lang::En)[0].broken);
+        assert!(memory_cells(KeyValueLiterals::NONE, &all, linearization, Time::ms(40), Lang::En)[0].broken);
+        assert!(!memory_cells(KeyValueLiterals::NONE, &all, linearization, Time::ms(39), Lang::En)[0].broken);
     }
 
     #[test]
     fn of_many_that_are_under_way_the_last_are_shown() {
         let all: Vec<Operation> = (0..9).map(|client| asked(client, Op::Read { key: X }, 1, None)).collect();
-        let cells = memory_cells(&all, LinearizationRef::default(), Time::ms(2), Lang::Zh);
+        let cells =
+            memory_cells(KeyValueLiterals::NONE, &all, LinearizationRef::default(), Time::ms(2), Lang::Zh);
         assert_eq!((cells[0].around.len(), cells[0].left_out), (PENDING_OPS_MAX, 3));
         assert_eq!(cells[0].around.last().map(|under_way| under_way.place), Some(8));
     }

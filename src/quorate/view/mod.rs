@@ -10,7 +10,6 @@
 //! | rounds and messages in order | `sequence`, which it also draws |
 //! | role and health of each node over time | [`LaneHistory`] |
 //! | effect of a change on the run | [`ComparableSummary`] |
-//! | leaders over time, on one line | [`leader_bars`] |
 //! | positions of times and lanes on the timeline | [`Lanes`] |
 //! | messages drawn between lanes | [`arrows`] |
 //! | windows of faults | [`fault_windows`] |
@@ -39,14 +38,12 @@ mod gist;
 mod history;
 mod hue;
 mod lanes;
-mod leader_bars;
 mod levels;
 mod linearization;
 mod memory;
 pub mod names;
 mod operations;
 pub(crate) mod scene;
-#[doc(hidden)]
 pub mod sequence;
 mod stored_data;
 mod tally;
@@ -56,34 +53,30 @@ mod testing;
 mod trace_query;
 
 pub use arrows::Arrow;
-pub(crate) use arrows::{ARROWS_MAX, TRAFFIC_BUCKET_PX, Traffic, arrows, traffic};
-#[doc(hidden)]
+pub(crate) use arrows::{TRAFFIC_BUCKET_PX, Traffic, arrows, traffic};
 pub use badge::VerdictBadge;
 pub use caption::{Caption, CaptionKind, CaptionMode, caption, record_caption, stuck_caption};
-pub(crate) use caption::{is_describable, violation_caption};
 pub(crate) use caption::{has_caption, missed_deadline_caption};
+pub(crate) use caption::{is_describable, violation_caption};
 pub use checks::{CheckStatus, StatusStyle, lagging_nodes, property_result_time};
-#[doc(hidden)]
 pub use current_round::CurrentRound;
 pub(crate) use current_round::register_round_describer;
 pub use fault_bars::{FaultBarRect, TimelineFaultBar, fault_windows};
-pub(crate) use flights::message_hue;
 pub use flights::MessageColour;
+pub(crate) use flights::message_hue;
 pub(crate) use flights::{Curve, DEFAULT_FLIGHT_SECONDS, flight_progress, message_colour, reply_label};
 pub use gist::ComparableSummary;
 pub use history::{DecisionMarker, LaneHistory, LaneSegment, LaneState};
 pub use hue::{HUES, hue};
 pub use lanes::{Lanes, Tick};
-pub use leader_bars::{LeaderBar, leader_bars, visible_leader_bars};
 pub use levels::{LevelChart, LevelLine};
 pub use linearization::{LinearizationFinder, PartialLinearization};
-pub use memory::{LinearizationRef, MemoryCell, MemoryOp, memory_cells_with_literals};
-pub(crate) use memory::memory_cells;
-pub use operations::{ClientLane, LinearizationPoints, OperationBar, OperationLanes, OperationState, operation_lanes_with_literals, operations_window};
-pub(crate) use operations::{BARS_MAX, operation_lanes};
-#[doc(hidden)]
+pub use memory::{LinearizationRef, MemoryCell, MemoryOp, memory_cells};
+pub use operations::{
+    ClientLane, LinearizationPoints, OperationBar, OperationLanes, OperationState, operation_lanes,
+    operations_window,
+};
 pub use scene::actors::node_details;
-#[doc(hidden)]
 pub use scene::count::{VotesBarState, weights_matter};
 pub use stored_data::{StoredItem, StoredItemGroup, StoredItemRow, StoredVersion, stored_data_table};
 pub(crate) use tally::QuorumTally;

@@ -3,9 +3,7 @@
 use super::tally::QuorumTally;
 use crate::model::{Arg, Fact, Lang, NodeId, Spec, Text, Time, join_with_and, said, write_arg};
 use crate::quorum::Rule;
-use crate::sim::{Fault, Health, InFlightMessage, MessageName, MessageSelector, NodeFrame};
-
-pub(crate) use crate::wording::senders_and_receivers;
+use crate::sim::{Fault, Health, MessageName, MessageSelector, NodeFrame};
 
 /// The label for a crashed node.
 pub const CRASHED: Text = text!("crashed");
@@ -13,7 +11,6 @@ pub const CRASHED: Text = text!("crashed");
 pub const PAUSED: Text = text!("paused");
 
 /// Returns a short note if a node is running, but its disk is stalled at time `at`.
-#[doc(hidden)]
 #[must_use]
 pub fn disk_status(faults: &[Fault], node: &NodeFrame, at: Time, lang: Lang) -> Option<String> {
     let is_stalled = node.health == Health::Up && faults.iter().any(|fault| fault.stalls_disk(node.id, at));
@@ -75,14 +72,6 @@ pub fn message_id(spec: &Spec, message: MessageSelector, lang: Lang) -> String {
     let word = spec.messages.get(usize::from(kind)).map_or("?", |word| word.name);
     let copy = if copy { text!("copy", " (copy)").get(lang) } else { "" };
     format!("{from} → {to} {word} #{nth}{copy}")
-}
-
-/// A message in flight: `RequestVote from S3 to S1, term 3`.
-#[must_use]
-fn message(spec: &Spec, flight: &InFlightMessage, lang: Lang) -> String {
-    let (word, epoch) = (message_type_name(spec, &flight.brief), epoch(spec, flight.brief.args[0], lang));
-    let InFlightMessage { from, to, .. } = flight;
-    said!(lang, "{word} from {from} to {to}, {epoch}", word, from, to, epoch)
 }
 
 /// A list of nodes: `S1, S4 and S5`.
@@ -158,17 +147,15 @@ mod tests {
     use super::*;
     use crate::model::{NodeSet, Time};
     use crate::sim::FaultKind;
-    use crate::view::testing::{SPEC, frame, in_flight_message};
+    use crate::view::testing::{SPEC, frame};
     use crate::wording::fault::title_with_times;
 
     #[test]
-    fn nodes_and_messages_have_names_in_both_languages() {
+    fn nodes_have_names_in_both_languages() {
         let mut frame = frame(&[1, 3]);
         assert_eq!(node(&SPEC, &frame.nodes[1], Lang::En), "S2, follower, term 3, 3 votes");
         frame.nodes[1].health = Health::Crashed;
         assert_eq!(node(&SPEC, &frame.nodes[1], Lang::Zh), "S2，已崩溃，任期 3，3 票");
-        assert_eq!(message(&SPEC, &in_flight_message(0, 2, 0), Lang::En), "Ask from S3 to S1, term 3");
-        assert_eq!(message(&SPEC, &in_flight_message(0, 2, 0), Lang::Zh), "Ask，S3 发往 S1，任期 3");
         let some = [NodeId(0), NodeId(3), NodeId(4)];
         assert_eq!(nodes(some, Lang::En), "S1, S4 and S5");
         assert_eq!(nodes(some, Lang::Zh), "S1、S4 和 S5");

@@ -151,20 +151,7 @@ impl RowAllocator {
 
 /// The operations that overlap a window, in their state at the moment `now`.
 #[must_use]
-pub(crate) fn operation_lanes(
-    operations: &[Operation],
-    window: (Time, Time),
-    now: Time,
-    order: LinearizationPoints<'_>,
-    lang: Lang,
-) -> OperationLanes {
-    operation_lanes_with_literals(KeyValueLiterals::NONE, operations, window, now, order, lang)
-}
-
-/// Like `operation_lanes`, but displays the original keys and values from a real system.
-#[doc(hidden)]
-#[must_use]
-pub fn operation_lanes_with_literals(
+pub fn operation_lanes(
     literals: &KeyValueLiterals,
     operations: &[Operation],
     (from, until): (Time, Time),
@@ -330,7 +317,14 @@ mod tests {
     fn lanes(from: u64, until: u64, now: u64) -> OperationLanes {
         let points = [Some(15_000), None, None, Some(40_000)];
         let order = LinearizationPoints { points: &points, unordered: &[1, 4] };
-        operation_lanes(&some(), (Time::ms(from), Time::ms(until)), Time::ms(now), order, Lang::En)
+        operation_lanes(
+            KeyValueLiterals::NONE,
+            &some(),
+            (Time::ms(from), Time::ms(until)),
+            Time::ms(now),
+            order,
+            Lang::En,
+        )
     }
 
     #[test]
@@ -384,6 +378,7 @@ mod tests {
     fn of_too_many_the_latest_are_drawn() {
         let all: Vec<Operation> = (0..1_000).map(|i| operation(i as u16 % 7, i + 1, 5, None)).collect();
         let seen = operation_lanes(
+            KeyValueLiterals::NONE,
             &all,
             (Time(0), Time::ms(9)),
             Time::ms(9),

@@ -10,15 +10,11 @@ use crate::explain::{
 use crate::model::{Lang, NodeId, Text, said};
 use crate::verdict::{Impairment, RequestStatus, RunResult};
 
-/// The names of a run before a change and after it.
-pub(crate) const BEFORE_AND_NOW: [Text; 2] = [text!("Before"), text!("Now")];
-
 /// The headline for two runs that do not differ.
 pub(crate) const SAME_OUTCOME: Text = text!("The outcome is the same.");
 
 /// The line below a headline.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct TradeOff {
     /// The beginning of the line, such as “The cost: ”.
     pub label: String,

@@ -24,10 +24,9 @@ pub mod verdict;
 pub(crate) mod votes;
 
 pub use comparison::TradeOff;
-pub(crate) use comparison::{BEFORE_AND_NOW, SAME_OUTCOME, describe_difference};
+pub(crate) use comparison::{SAME_OUTCOME, describe_difference};
 pub(crate) use outcome::lost_writes;
 pub use outcome::request;
-pub(crate) use phrases::{as_clause, duration, join_clauses, listed, listed_with_and, ms, sentence, values};
 pub use phrases::first_sentence;
-pub(crate) use phrases::senders_and_receivers;
+pub(crate) use phrases::{as_clause, duration, join_clauses, listed, listed_with_and, ms, sentence, values};
 pub use table::ChangeRow;

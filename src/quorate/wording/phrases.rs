@@ -21,7 +21,6 @@ pub(crate) fn as_clause(sentence: &str) -> String {
     clause
 }
 
-/// Joins clauses with “and”.
 pub(crate) fn join_clauses(clauses: &[String], lang: Lang) -> String {
     match clauses.split_last() {
         Some((last, others @ [_, ..])) => {

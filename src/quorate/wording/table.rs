@@ -9,7 +9,6 @@ use crate::verdict::{Finding, RunOutcome, RunResult, RunSummary};
 
 /// One aspect in which the runs differ.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct ChangeRow {
     /// The name of the aspect.
     pub label: &'static str,

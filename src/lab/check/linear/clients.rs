@@ -290,7 +290,6 @@ pub(crate) trait ConsistencyChecker {
 
     /// Returns a copy of the checker and its state. If this returns `None`, the runs of a parameter sweep cannot
     /// start from a checkpoint.
-    #[doc(hidden)]
     fn duplicate(&self) -> Option<Box<dyn ConsistencyChecker>> {
         None
     }

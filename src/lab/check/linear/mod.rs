@@ -50,13 +50,11 @@ mod violation_hint;
 mod whole;
 mod zones;
 
-pub use clients::{ClientHistoryChecker, IncrementalHistoryCheck, calls_from_history, events};
 pub(crate) use clients::ConsistencyChecker;
+pub use clients::{ClientHistoryChecker, IncrementalHistoryCheck, calls_from_history, events};
 pub use describe::{HistoryNames, describe_call};
 pub use object::{Model, Object, State};
 pub use online::{Lineariser, OnlineVerdict};
-pub(crate) use online::EFFORT_MAX;
-#[doc(hidden)]
 pub use precheck::register_collection_checkers;
 pub use segments::InconclusiveRange;
 pub use texts::Texts;

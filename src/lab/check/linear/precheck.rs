@@ -95,7 +95,6 @@ static COLLECTION_CHECKERS: LazyTable<CollectionCheckers> = LazyTable::empty();
 
 /// Registers the fast checks for queues, stacks and sets. This is needed when the wasm is split into lazily loaded
 /// parts.
-#[doc(hidden)]
 pub fn register_collection_checkers() {
     COLLECTION_CHECKERS.register();
 }

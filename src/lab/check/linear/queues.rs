@@ -19,7 +19,6 @@ struct QueueListNode {
     value: Datum,
 }
 
-/// The contents of a queue.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 struct QueueContents {
     /// The index of the list node that holds the queue's last value.

@@ -20,7 +20,6 @@ use std::sync::Arc;
 pub(super) enum NodeStimulus {
     /// The node starts or restarts.
     Boot,
-    /// The node crashes.
     Crash,
     /// The message with this pool ID arrives.
     Message(u32),
@@ -54,7 +53,6 @@ type ClientReplies = Vec<(RequestId, Answer)>;
 pub(super) struct ReactionStep {
     /// A unique ID for this node step, used as a cache key for property checks.
     pub(super) id: u32,
-    /// The ID of the node's new state.
     pub(super) node_state_id: u32,
     /// Whether the node has just started.
     pub(super) booted: bool,

@@ -221,8 +221,8 @@ impl System for Paxos {
         let (acceptors, values) = self.permutations.get(which);
         let value = |value: u64| if value == 0 { 0 } else { u64::from(values[value as usize - 1]) + 1 };
         out.copy_from_slice(state);
-        for ballot in 0..self.ballot_count {
-            self.phase_2a_messages[ballot].set(out, value(self.phase_2a_messages[ballot].get(state)));
+        for message in &self.phase_2a_messages[..self.ballot_count] {
+            message.set(out, value(message.get(state)));
         }
         for (acceptor, to) in acceptors.iter().enumerate() {
             let to = usize::from(*to);

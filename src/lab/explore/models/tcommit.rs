@@ -52,9 +52,8 @@ impl System for TCommit {
         let state_of = |rm: usize| self.rm_state[rm].get(state);
         let can_commit = (0..self.rm_count).all(|rm| state_of(rm) == PREPARED || state_of(rm) == COMMITTED);
         let not_committed = (0..self.rm_count).all(|rm| state_of(rm) != COMMITTED);
-        for rm in 0..self.rm_count {
-            let mut transition_to =
-                |to: u64| self.rm_state[rm].set(out.step(to | (rm as u64) << 8, state), to);
+        for (rm, rm_state) in self.rm_state[..self.rm_count].iter().enumerate() {
+            let mut transition_to = |to: u64| rm_state.set(out.step(to | (rm as u64) << 8, state), to);
             if state_of(rm) == WORKING {
                 transition_to(PREPARED);
             }

@@ -17,7 +17,6 @@ const PLAYER_STYLE: &str = "<style>quorate-run:not(:defined, [vary]) { display: 
 pub(super) struct EmbedSnippet<'a> {
     /// The URL fragment of the scenario's share link.
     pub(super) link: &'a str,
-    /// The scenario as JSON.
     pub(super) scenario_json: &'a str,
     pub(super) initial_view: EmbedViewOption,
     /// The embed's `controls` attribute, which selects the playback controls that a player shows.
@@ -81,7 +80,7 @@ impl EmbedSnippet<'_> {
                 String::new(),
                 format!(
                     "  <script type=\"application/json\">{}</script>\n",
-                    quorate::scenario::escape_controls(&self.scenario_json).replace('<', "\\u003c")
+                    quorate::scenario::escape_controls(self.scenario_json).replace('<', "\\u003c")
                 ),
             ),
         };

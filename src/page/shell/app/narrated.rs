@@ -6,7 +6,6 @@ use crate::watch::WatchView;
 use quorate::model::late::{FunctionTable, LazyTable};
 use yew::prelude::*;
 
-/// Renders the Watch view.
 struct RenderWatchView(fn(&App) -> Html);
 
 impl FunctionTable for RenderWatchView {

@@ -29,7 +29,6 @@ use wasm_bindgen_futures::spawn_local;
 use web_sys::{MessageEvent, Window};
 use yew::prelude::*;
 
-/// The version of the message format.
 const MESSAGE_FORMAT_VERSION: f64 = 1.0;
 /// The minimum interval between `timeupdate` events.
 const TIME_UPDATE_INTERVAL_MS: f64 = 100.0;

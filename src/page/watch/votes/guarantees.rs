@@ -26,7 +26,7 @@ pub(super) fn describe_guarantees(host: &Host, scenario: &Scenario, lang: Lang) 
         scenario.quorums.is_some() || scenario.thresholds == spec.default_thresholds(&scenario.weights);
     let reset_button_label =
         if spec.byzantine.is_some() { words::USE_TWO_THIRDS } else { words::USE_MAJORITY };
-    let reset_button_label = Some(reset_button_label).filter(|_| !is_usual);
+    let reset_button_label = (!is_usual).then_some(reset_button_label);
     let summary = |css_class, can_violate_safety, text: String| QuorumGuarantees {
         text,
         css_class,
@@ -122,8 +122,8 @@ impl QuorumGuarantees {
             (note.text, note.is_warning) = (words::CHANGE_NEEDS_BOTH.into(), false);
         }
         // The note has its own warning about quorums that need not overlap.
-        let own = Some(self.text.as_str())
-            .filter(|_| !(self.can_violate_safety && note.as_ref().is_some_and(|note| note.is_warning)));
+        let own = (!(self.can_violate_safety && note.as_ref().is_some_and(|note| note.is_warning)))
+            .then_some(self.text.as_str());
         let sentences =
             note.iter().map(|note| note.text.get(lang)).chain(own.filter(|text| !text.is_empty()));
         let text = Vec::from_iter(sentences).join(lang.marks().space);

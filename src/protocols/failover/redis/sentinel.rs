@@ -87,7 +87,12 @@ impl Sentinel {
 
     /// Returns whether a replica cannot be promoted, because its priority is 0 or it was disconnected for too long
     /// before the primary went down.
-    pub(crate) fn is_ineligible_for_promotion(&self, replica: NodeId, config: &Config<Set>, now: LocalTime) -> bool {
+    pub(crate) fn is_ineligible_for_promotion(
+        &self,
+        replica: NodeId,
+        config: &Config<Set>,
+        now: LocalTime,
+    ) -> bool {
         let tolerated =
             10 * config.settings.down_after.0 + self.monitor.down_since.map_or(0, |since| (now - since).0);
         config.priorities[replica.index()] == 0

@@ -20,7 +20,6 @@ pub(super) struct SnapshotReadState {
     pub(super) last_snapshots: BTreeMap<Key, SnapshotPosition>,
 }
 
-/// A read-only transaction.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 struct ReadOnlyTransaction {
     timestamp: u32,

@@ -8,7 +8,7 @@ mod mock_nodes;
 mod points;
 mod vectors_grow;
 
-pub(crate) use acknowledged_writes::{ACKNOWLEDGED_KEPT, NoAcknowledgedWriteLost};
+pub(crate) use acknowledged_writes::NoAcknowledgedWriteLost;
 pub(crate) use converges::{AGREE_AGAIN, Converges, ReplicasReconverge};
 pub(crate) use points::{FALLBACK_STORES_HINT, WRITE_OVERRULED, WRITES_CONFLICT};
-pub(crate) use vectors_grow::{VECTORS_GROW, VectorsGrow};
+pub(crate) use vectors_grow::VectorsGrow;

@@ -8,9 +8,9 @@ mod names;
 mod primary_integrity;
 mod total_order;
 
-pub(crate) use global_primary_order::{GLOBAL_PRIMARY_ORDER, GlobalPrimaryOrder};
-pub(crate) use integrity::{INTEGRITY, Integrity};
-pub(crate) use local_primary_order::{LOCAL_PRIMARY_ORDER, LocalPrimaryOrder};
+pub(crate) use global_primary_order::GlobalPrimaryOrder;
+pub(crate) use integrity::Integrity;
+pub(crate) use local_primary_order::LocalPrimaryOrder;
 pub(crate) use names::{LEADERSHIP, PREFIX_CONSISTENCY};
-pub(crate) use primary_integrity::{PRIMARY_INTEGRITY, PrimaryIntegrity};
-pub(crate) use total_order::{TOTAL_ORDER, TotalOrder};
+pub(crate) use primary_integrity::PrimaryIntegrity;
+pub(crate) use total_order::TotalOrder;

@@ -133,7 +133,11 @@ impl RunningNode {
         self.silent_since.filter(|_| is_due).map(|since| since.elapsed())
     }
 
-    pub(crate) fn check_health(&mut self, timeout: Duration, is_fault_free: bool) -> Result<(), NodeMisbehaviour> {
+    pub(crate) fn check_health(
+        &mut self,
+        timeout: Duration,
+        is_fault_free: bool,
+    ) -> Result<(), NodeMisbehaviour> {
         if self.is_stopping() {
             Ok(())
         } else if let Ok(Some(status)) = self.process.group.leader.try_wait() {

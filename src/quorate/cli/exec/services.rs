@@ -55,7 +55,12 @@ impl MaelstromServices {
     }
 
     /// Handles a request to a service, and returns the body of the reply.
-    pub(crate) fn handle_request(&mut self, service: &'static str, client: Address, request: &Value) -> Value {
+    pub(crate) fn handle_request(
+        &mut self,
+        service: &'static str,
+        client: Address,
+        request: &Value,
+    ) -> Value {
         let result = self.apply(service, client, request);
         let mut reply =
             result.unwrap_or_else(|(code, text)| json!({ "type": "error", "code": code, "text": text }));

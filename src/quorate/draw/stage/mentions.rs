@@ -9,7 +9,6 @@ use std::ops::Range;
 
 /// A part of a sentence that refers to an element of the diagram.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct DiagramMention {
     /// The byte range in the sentence.
     pub range: Range<usize>,

@@ -85,7 +85,6 @@ impl FunctionTable for SequencePainter {
 static SEQUENCE_PAINTER: LazyTable<SequencePainter> = LazyTable::empty();
 
 /// Registers the lazily loaded functions, which makes all views available when the wasm is split into parts.
-#[doc(hidden)]
 pub fn fill() {
     SEQUENCE_PAINTER.register();
     crate::view::register_round_describer();
@@ -93,7 +92,6 @@ pub fn fill() {
 }
 
 /// Like [`fill`], but without the Sequence view.
-#[doc(hidden)]
 pub fn register_scene_painters() {
     LAZY_PAINTERS.register();
     crate::tell::register_lazy_functions();
@@ -102,7 +100,6 @@ pub fn register_scene_painters() {
 
 /// The input for drawing a diagram: a point in a run, and the display options.
 #[derive(Clone, Copy)]
-#[non_exhaustive]
 pub struct DiagramInput<'a> {
     /// The layout of the run's scenario.
     pub layout: &'a Layout,
@@ -124,7 +121,6 @@ pub struct DiagramInput<'a> {
     pub shown: NodeSet,
     /// Whether the caption says that the highlighted nodes acted incorrectly. If so, they are marked like the nodes
     /// in a violation.
-    #[doc(hidden)]
     pub blames_shown_nodes: bool,
     /// The index of a violation whose nodes and quorums are highlighted.
     pub violation: Option<usize>,
@@ -135,7 +131,6 @@ pub struct DiagramInput<'a> {
     pub down: NodeSet,
     /// For each of the two candidate quorums that the reader can edit in a figure, the nodes whose membership was
     /// toggled. `None` if the quorums are not editable.
-    #[doc(hidden)]
     pub toggled_quorum_members: Option<[NodeSet; 2]>,
     /// Whether the quorum view has buttons that change each node's votes.
     pub has_steppers: bool,
@@ -144,45 +139,34 @@ pub struct DiagramInput<'a> {
     /// Whether a table beside the picture shows the logs, so that the picture leaves them out.
     pub has_logs_beside: bool,
     /// Whether the picture is a small figure in another page, which must explain itself.
-    #[doc(hidden)]
     pub is_figure: bool,
     /// Whether a figure of [`View::Quorums`] always shows how two quorums overlap, instead of one quorum and the
     /// nodes that may crash.
-    #[doc(hidden)]
     pub shows_quorum_overlap: bool,
     /// Whether a narrated scene shows each server's epoch and vote. Defaults to whether the story narrates votes.
-    #[doc(hidden)]
     pub shows_voters: bool,
     /// Whether the run is live. Its scene shows heartbeats and each server's epoch, even if it is narrated.
-    #[doc(hidden)]
     pub is_live: bool,
     /// For a scene without annotations, the nodes whose votes the current round has counted, and their hue. It is
     /// `None` for an annotated scene.
-    #[doc(hidden)]
     pub counted: Option<(NodeSet, u8)>,
     /// Whether the run is playing. Messages then come and go too quickly to get the focus.
-    #[doc(hidden)]
     pub is_playing: bool,
     /// Whether messages stay halfway along their paths, which is then where they get the focus.
-    #[doc(hidden)]
     pub prefers_reduced_motion: bool,
     /// The logical clocks to show in [`View::Sequence`].
     pub clocks: Clocks,
     /// The step in the sequence view whose causal past is highlighted.
     pub step: Option<SequenceStepId>,
     /// The selected round or reply in the sequence view.
-    #[doc(hidden)]
     pub selected: Option<TapTarget>,
     /// The part of the run that the sequence view shows.
-    #[doc(hidden)]
     pub excerpt: SequenceExcerpt<'a>,
     /// Whether time runs downwards in the sequence view even if the picture is wide.
-    #[doc(hidden)]
     pub is_sequence_vertical: bool,
 }
 
 /// The part of a run that a sequence diagram shows.
-#[doc(hidden)]
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct SequenceExcerpt<'a> {
     /// The start time, or `None` to start after the cluster's start-up.
@@ -196,7 +180,6 @@ pub type SequenceStepId = (usize, Time);
 
 /// The logical clocks that a sequence diagram shows.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Clocks {
     /// No clocks.
     #[default]
@@ -255,7 +238,6 @@ impl<'a> DiagramInput<'a> {
 
 /// An element of the diagram that can be clicked or tapped.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum TapTarget {
     /// A node.
     Node(NodeId),
@@ -276,20 +258,16 @@ pub enum TapTarget {
     /// The network link between two sites, identified by their indices.
     Trunk(usize, usize),
     /// A node's reply in the sequence diagram, identified by the event in which the node decided on it.
-    #[doc(hidden)]
     Reply(u32),
     /// A round in the sequence diagram, identified by the index of its first trace record.
-    #[doc(hidden)]
     Round(usize),
     /// The checkbox that adds a node to one of the two candidate quorums in a figure. The number is the quorum's
     /// index, 0 or 1.
-    #[doc(hidden)]
     GroupCheckbox(NodeId, usize),
 }
 
 /// An interactive element of the diagram, with its shape and accessible name.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct InteractiveItem {
     /// The element that this item represents.
     pub target: TapTarget,
@@ -301,7 +279,6 @@ pub struct InteractiveItem {
 
 /// The static layers of a diagram, which exclude the moving messages. Coordinates are in unzoomed drawing units.
 #[derive(Clone, Debug, Default, PartialEq)]
-#[non_exhaustive]
 pub struct Drawing {
     /// The number of pixels per drawing unit.
     pub zoom: f64,

@@ -109,7 +109,6 @@ pub(super) enum EventValue<'a> {
     One(Cow<'a, str>),
     /// The expected and the new value of a compare-and-set.
     CasPair(Option<Cow<'a, str>>, Option<Cow<'a, str>>),
-    /// The elements of a set.
     SetElements(Vec<Cow<'a, str>>),
 }
 

@@ -7,7 +7,6 @@ use crate::sim::{
 };
 use std::collections::BTreeMap;
 
-/// The state of a node.
 #[derive(Clone, Copy)]
 pub(super) struct RecordedNodeState {
     pub(super) health: Health,

@@ -268,7 +268,6 @@ impl EventPattern {
     }
 
     /// Returns the property or milestone that the pattern names, if any.
-    #[doc(hidden)]
     #[must_use]
     pub const fn property(self) -> Option<&'static PropertySpec> {
         match self {

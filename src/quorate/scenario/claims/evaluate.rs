@@ -113,7 +113,11 @@ impl Claim {
     /// Explains why the claim is false in a finished run, namely which event occurs too often or too rarely.
     /// Returns `None` if the claim is true, or if it counts a rule, because rule names mean nothing to newcomers.
     #[must_use]
-    pub(crate) fn explain_failure(&self, index: &OccurrenceIndex, run: &dyn SimulatedRun) -> Option<LocalizedText> {
+    pub(crate) fn explain_failure(
+        &self,
+        index: &OccurrenceIndex,
+        run: &dyn SimulatedRun,
+    ) -> Option<LocalizedText> {
         if matches!(self.what, EventPattern::Rule { .. }) {
             return None;
         }

@@ -93,7 +93,7 @@ impl Scenario {
                     false
                 }
             };
-            Some(records[place].at()).filter(|_| !has_no_effect)
+            (!has_no_effect).then_some(records[place].at())
         };
         let of_node = |node: NodeId, at: Time, works: fn(RecordDetail) -> bool| {
             let from = records.partition_point(|record| record.at() < at);

@@ -141,7 +141,6 @@ impl StoryChecker {
 impl Scenario {
     /// Explains why the story cannot be narrated to the end in `run`, which must be finished or no longer
     /// [short](is_short). Unlike a [`StoryChecker`], this does not run the solutions of goals.
-    #[doc(hidden)]
     #[must_use]
     pub fn story_warning(&self, run: &dyn SimulatedRun) -> Option<LocalizedText> {
         self.story.first()?;

@@ -18,7 +18,6 @@ use template::ExerciseVariant;
 
 /// A programming exercise with a task, starter code and a solution.
 #[derive(Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Exercise {
     /// The ID with which a script declares its exercise, as in `// exercise: election`.
     pub id: &'static str,

@@ -58,7 +58,6 @@ variants! {
         /// Makes this Byzantine node or twin reply to every read with the value `X`.
         answers: ByzantineSenderForm;
     }
-    else _ => OrderedJsonObject::default().into();
 }
 
 forms! {

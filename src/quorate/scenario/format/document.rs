@@ -451,14 +451,12 @@ pub(in crate::scenario) struct LazyReaders {
     pub initial_state: fn(&Scenario) -> crate::scenario::state::InitialLogsAndNodes,
     /// Reads the liars.
     pub read_byzantine_nodes: FieldReader<Vec<crate::model::NodeId>>,
-    /// Reads the sites.
     pub read_sites: FieldReader<Vec<crate::model::Site>>,
     /// Sorts the sites into the order in which they appear in the JSON text.
     order_sites: fn(Scenario, &str) -> Scenario,
     read_client: FieldReader<(crate::sim::ClientPlan, crate::scenario::vocabulary::ClientNames)>,
     read_settings: FieldReader<crate::model::Settings>,
     read_flaws: FieldReader<crate::model::Settings>,
-    /// Parses a time with a unit.
     pub parse_time_with_unit: fn(&str) -> Option<f64>,
     /// Parses a delay distribution from JSON.
     pub read_distribution: FieldReader<crate::sim::Delay>,
@@ -547,7 +545,6 @@ pub fn register_readers() {
 }
 
 /// Registers the lazily loaded readers for scenarios without a script.
-#[doc(hidden)]
 pub fn register_built_in_readers() {
     READERS.register();
     crate::quorum::register_expr_analysis();

@@ -213,7 +213,6 @@ impl Scenario {
         votes && !self.arbiters.contains(node) && self.priorities.get(node.index()) != Some(&0)
     }
 
-    /// Checks a name for a new site.
     pub(crate) fn check_new_site_name(&self, name: &str) -> Result<(), InputError> {
         let too_many = (self.sites.len() >= SITES_MAX)
             .then(|| words!("within the limit of {SITES_MAX} sites", SITES_MAX));

@@ -10,7 +10,6 @@ use std::fmt::Write as _;
 pub(in crate::scenario) enum Json {
     /// A number, string, boolean or null.
     Leaf(Value),
-    /// A list.
     List(Vec<Json>),
     /// An object whose fields keep their order.
     Object(OrderedJsonObject),

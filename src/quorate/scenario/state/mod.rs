@@ -44,7 +44,6 @@ const FIRST_CUSTOM_VALUE: &str = "givenaa";
 
 /// The starting state of a node as it was written, without defaults.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct NodeState {
     /// The node's current Raft term.
     pub term: Option<u32>,
@@ -81,7 +80,6 @@ pub enum StartingStateCell {
 
 /// An invariant that a state violates.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct InvariantViolation {
     /// The statement of the violated invariant, as shown to the user.
     pub invariant: Text,
@@ -114,7 +112,6 @@ fn violation(
 
 /// The conclusions about a valid starting state, such as who can win an election.
 #[derive(Clone, Debug, Default)]
-#[non_exhaustive]
 pub struct StateAnalysis {
     /// A one-line summary of who can win an election, or which value is chosen.
     pub headline: LocalizedText,
@@ -130,7 +127,6 @@ pub struct StateAnalysis {
 
 /// The result of a hypothetical election in a new term.
 #[derive(Clone, Copy, Debug)]
-#[non_exhaustive]
 pub struct Election {
     /// The candidate.
     pub candidate: NodeId,
@@ -171,15 +167,16 @@ impl<'a> StartingState<'a> {
             let voters = given.iter().filter(|voter| voter.voted_for == Some(id));
             let (latest, given) =
                 (voters.filter_map(|voter| voter.term).fold(latest, u32::max), &given[id.index()]);
-            let mut node = InitialNode::default();
-            node.term = Term(given.term.or(given.promised).unwrap_or(latest));
-            (node.voted_for, node.is_leader, node.commit) =
-                (given.voted_for, given.leader, Index(given.commit));
-            node.accepted = given
-                .accepted
-                .as_ref()
-                .map(|(ballot, name)| (Term(*ballot), scenario.accepted_value_by_name(name)));
-            node
+            InitialNode {
+                term: Term(given.term.or(given.promised).unwrap_or(latest)),
+                voted_for: given.voted_for,
+                is_leader: given.leader,
+                commit: Index(given.commit),
+                accepted: given
+                    .accepted
+                    .as_ref()
+                    .map(|(ballot, name)| (Term(*ballot), scenario.accepted_value_by_name(name))),
+            }
         };
         let mut state =
             Self { scenario, rule: scenario.rule(), logs, nodes: scenario.nodes().map(complete).collect() };
@@ -283,7 +280,6 @@ impl NodeState {
 
 impl Scenario {
     /// Returns a node's explicit starting state, limited to the fields that the first protocol supports.
-    #[doc(hidden)]
     #[must_use]
     pub fn state_of(&self, node: NodeId) -> NodeState {
         self.state
@@ -297,14 +293,12 @@ impl Scenario {
     }
 
     /// Returns whether any node has an initial log or other starting state.
-    #[doc(hidden)]
     #[must_use]
     pub fn has_starting_state(&self) -> bool {
         !self.state.is_empty() || self.logs.iter().any(|log| !log.is_empty())
     }
 
     /// Returns the servers that are down in a Raft starting state, because they crash at time zero.
-    #[doc(hidden)]
     #[must_use]
     pub fn initially_down(&self) -> NodeSet {
         self.faults.iter().filter_map(|fault| self.node_kept_down(fault)).collect()
@@ -326,7 +320,6 @@ impl Scenario {
     }
 
     /// The nodes whose state can be set.
-    #[doc(hidden)]
     #[must_use]
     pub fn stateful_nodes(&self) -> Vec<NodeId> {
         let voters = self.rule().voters();
@@ -350,7 +343,6 @@ impl Scenario {
     }
 
     /// Whether the starting state satisfies the invariants, which depend on the quorums too.
-    #[doc(hidden)]
     #[must_use]
     pub fn is_runnable(&self) -> bool {
         self.check_state_if_loaded().is_ok()

@@ -15,7 +15,6 @@ const NODE_NAME_POOL: [&str; 32] = [
 
 /// The metadata of a student's copy of a lesson.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Handout {
     /// Whether the handout is personalised, so that an answer counts only for the student whose name is on it.
     pub varies: bool,

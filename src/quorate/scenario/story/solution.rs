@@ -120,7 +120,6 @@ impl Scenario {
     }
 
     /// For each safety or liveness property that `run` checks, the claims that it fails and that it never fails.
-    #[doc(hidden)]
     #[must_use]
     pub fn property_claims(&self, run: &dyn SimulatedRun) -> Vec<Claim> {
         let mut claims = self.goal_claims(Time(0));

@@ -27,8 +27,6 @@ use std::cell::Cell;
 pub use hosted::{Interpreter, install};
 #[cfg(all(feature = "scripts", not(target_arch = "wasm32")))]
 pub use stall::on_stall;
-#[cfg(all(feature = "scripts", not(target_arch = "wasm32")))]
-pub(crate) use stall::STALL_SECONDS;
 
 /// The maximum number of interpreter steps per event. A step is a call or a jump, so one loop iteration takes two
 /// or three.

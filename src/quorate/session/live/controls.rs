@@ -19,7 +19,6 @@ const SLIDER_VALUE_DURATION_MIN: Span = Span::ms(50);
 impl Session {
     /// Returns whether the votes bar changes weights and thresholds from the playhead on. Written quorum rules, initial
     /// values and the weights that two runs share can only be changed from the start.
-    #[doc(hidden)]
     #[must_use]
     pub fn are_votes_live(&self) -> bool {
         self.are_actions_live()
@@ -30,7 +29,6 @@ impl Session {
 
     /// Returns the focused scenario with the weights and thresholds that the votes bar shows. If they are
     /// [live](Self::are_votes_live), these are the ones in force or requested at the playhead.
-    #[doc(hidden)]
     #[must_use]
     pub fn scenario_for_votes(&self) -> Rc<Scenario> {
         match self.changed_votes().filter(|_| self.are_votes_live()) {
@@ -46,7 +44,6 @@ impl Session {
     }
 
     /// Returns whether a change of weights belongs to the author of an embed that restricts edits.
-    #[doc(hidden)]
     #[must_use]
     pub fn is_locked_change(&self, change: &PlannedReconfiguration) -> bool {
         self.editable_fields.is_some() && self.opened_scenario.changes.contains(change)
@@ -150,7 +147,6 @@ impl Session {
     }
 
     /// Returns whether the votes at the playhead differ from those at the start, and may be moved there.
-    #[doc(hidden)]
     #[must_use]
     pub fn can_apply_votes_from_start(&self) -> bool {
         self.is_live()
@@ -212,7 +208,6 @@ impl Session {
 
     /// Returns the edit that sends a write to `node` at the playhead. In a live run, it is the first client's next write,
     /// unless that client would have to reach `node` through another node's links.
-    #[doc(hidden)]
     #[must_use]
     pub fn edit_to_write(&self, node: NodeId, key: Key) -> ManualEdit {
         let client = self.scenario.clients.first();

@@ -127,28 +127,24 @@ fn horizon_after(at: Time) -> Time {
 
 impl Session {
     /// Whether the run grows with the playhead.
-    #[doc(hidden)]
     #[must_use]
     pub const fn is_live(&self) -> bool {
         self.live.is_some()
     }
 
     /// The scenario as of the last edit. Unlike [`Self::scenario`], it stays the same while a live run grows.
-    #[doc(hidden)]
     #[must_use]
     pub const fn scenario_at_last_edit(&self) -> &Rc<Scenario> {
         &self.scenario
     }
 
     /// The last moment to which the user can move the playhead.
-    #[doc(hidden)]
     #[must_use]
     pub fn seekable_end(&self) -> Time {
         self.live.as_ref().map_or(Time(self.scenario.duration.0), |live| live.played_until)
     }
 
     /// Returns the playhead position that a page reload restores. An unedited live run returns to where it was opened.
-    #[doc(hidden)]
     #[must_use]
     pub fn moment_to_restore(&self) -> Time {
         self.live.as_ref().filter(|_| !self.is_edited()).map_or(self.playhead_target(), |live| live.opened_at)
@@ -156,21 +152,18 @@ impl Session {
 
     /// Returns the status of the live run at the playhead, as of the last tick. It is `None` until the page has
     /// loaded the status code.
-    #[doc(hidden)]
     #[must_use]
     pub fn status(&self) -> Option<&LiveStatus> {
         self.live.as_ref()?.status_tracker.status()
     }
 
     /// Returns a summary of the live run between `from` and the playhead.
-    #[doc(hidden)]
     #[must_use]
     pub fn summary_since(&self, from: Time) -> Option<RunSummary> {
         Some(self.live.as_ref()?.status_tracker.summary()?.clipped_to(from, self.frame().at))
     }
 
     /// Whether the playhead is at the end of a live run that cannot grow any further.
-    #[doc(hidden)]
     #[must_use]
     pub fn has_reached_live_limit(&self) -> bool {
         self.is_live()

@@ -25,7 +25,6 @@ pub(in crate::session) struct InterruptedLesson {
 
 impl Session {
     /// Sets whether the session is shown to an audience.
-    #[doc(hidden)]
     pub fn set_presented(&mut self, is_presented: bool) {
         self.is_in_present_mode = is_presented;
         // Return to the lesson, because the lesson editor needs the story and an edited lesson is not stored
@@ -38,21 +37,18 @@ impl Session {
     }
 
     /// Whether the session is shown to an audience.
-    #[doc(hidden)]
     #[must_use]
     pub const fn is_presented(&self) -> bool {
         self.is_in_present_mode
     }
 
     /// The session of the lesson that this live run has interrupted. [`History::Revert`](crate::session::History::Revert) returns to it.
-    #[doc(hidden)]
     #[must_use]
     pub fn interrupted_lesson(&self) -> Option<&Self> {
         self.interrupted_lesson.as_ref().map(|detour| &*detour.session)
     }
 
     /// Returns the step at which a live run is paused in Present mode, as of the last tick.
-    #[doc(hidden)]
     #[must_use]
     pub fn live_step(&self) -> Option<&LiveStep> {
         self.live.as_ref()?.presented_step.as_ref()
@@ -60,7 +56,6 @@ impl Session {
 
     /// Returns whether an action at the playhead is treated as a live action. It is not during a goal or for a real
     /// cluster, because those concern whole runs.
-    #[doc(hidden)]
     #[must_use]
     pub fn are_actions_live(&self) -> bool {
         self.is_live()

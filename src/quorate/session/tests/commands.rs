@@ -47,7 +47,6 @@ fn samples() -> Vec<Command> {
 
 /// What a command does where changes are restricted.
 enum Restricted {
-    /// It is refused.
     Refused,
     /// It is refused, except in a goal that allows this field.
     Needs(&'static str),

@@ -8,7 +8,6 @@ use crate::survive::model::{Cluster, FailureStep};
 
 /// A cluster that was read from a file.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct ImportedCluster {
     /// The cluster, which has passed [`Cluster::check`].
     pub cluster: Cluster,
@@ -20,7 +19,6 @@ pub struct ImportedCluster {
 impl ImportedCluster {
     /// Returns each address with the site and node names assigned to it, omitting names that are obvious from the
     /// address. A port is only included if it distinguishes nodes.
-    #[doc(hidden)]
     #[must_use]
     pub fn names_by_address(&self) -> Vec<(String, Vec<String>)> {
         let first: Vec<_> = self.addresses.chunk_by(|a, b| a.node == b.node).map(|own| &own[0]).collect();

@@ -48,7 +48,11 @@ impl ImportReport {
     }
 
     /// Records the nodes' original names as aliases, if they were replaced for privacy.
-    pub(crate) fn record_private_names<'a>(&mut self, nodes: &[Member], originals: impl Iterator<Item = &'a str>) {
+    pub(crate) fn record_private_names<'a>(
+        &mut self,
+        nodes: &[Member],
+        originals: impl Iterator<Item = &'a str>,
+    ) {
         let hidden = nodes.iter().zip(originals).filter(|(_, name)| names::redact_name(name).is_none());
         self.aliases.extend(hidden.map(|(node, name)| (node.name.clone(), name.into())));
     }
@@ -81,7 +85,12 @@ impl ImportReport {
     }
 
     /// Records a setting that is not modelled. `fact` is `UNMODELLED_SETTING` or a variant, and `name` must not be private.
-    pub(crate) fn record_unmodelled_setting(&mut self, line: InputLine<'_>, fact: &AssumptionKind, name: &str) {
+    pub(crate) fn record_unmodelled_setting(
+        &mut self,
+        line: InputLine<'_>,
+        fact: &AssumptionKind,
+        name: &str,
+    ) {
         self.mark_handled(line);
         self.record_assumption(fact, name);
         self.notes.push(words!("Line {line}: `{name}` is not modelled.", line = line.number, name));

@@ -17,7 +17,6 @@ const COMBINED_ALTERNATIVES_MAX: usize = 96;
 
 /// An assumption on which the results are based.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Assumption {
     /// The entry in [`Cluster::assumptions`], or `None` if the assumption follows from the nodes and options.
     pub id: Option<String>,
@@ -27,7 +26,6 @@ pub struct Assumption {
 
 /// A cluster that the imported input could also describe, if some of the import's assumptions are false.
 pub(super) struct AlternativeCluster {
-    /// The assumptions that are false for this cluster.
     false_assumptions: AssumptionMask,
     pub cluster: Cluster,
     pub rule: Box<dyn AvailabilityRule>,

@@ -7,7 +7,6 @@ use serde_json::{Map, Value};
 
 /// A real distributed system whose quorum rule Quorate models.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum System {
     /// etcd.
     Etcd,
@@ -41,7 +40,6 @@ pub enum System {
 
 /// A node of a cluster.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Member {
     /// The node's name, which must be unique among nodes and sites.
     pub name: String,
@@ -79,7 +77,6 @@ pub struct Member {
 
 /// The network latency between two sites. It affects simulated runs, but not the failure table.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct InterSiteLatency {
     /// The indices of the sites.
     pub between: [usize; 2],
@@ -89,7 +86,6 @@ pub struct InterSiteLatency {
 
 /// A real cluster, as described by its operator.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Cluster {
     /// The title of the cluster's failure table, which may be empty.
     pub title: String,

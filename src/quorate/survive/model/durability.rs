@@ -41,7 +41,11 @@ pub(in crate::survive) struct Durability {
 
 impl Durability {
     /// Determines whether the last of the `steps` can lose acknowledged writes.
-    pub(crate) fn from_last_step(cluster: &Cluster, rule: &dyn AvailabilityRule, steps: &[FailureStep]) -> Self {
+    pub(crate) fn from_last_step(
+        cluster: &Cluster,
+        rule: &dyn AvailabilityRule,
+        steps: &[FailureStep],
+    ) -> Self {
         let (none, recovery) = (LocalizedText::default(), || describe_recovery_risk(cluster.system));
         let (loses_writes, verdict, explanation) = match DataLossRisk::assess(cluster, rule, steps) {
             DataLossRisk::WriteLoss => {

@@ -83,7 +83,10 @@ impl AssumptionKind {
         Self { is_unresolved, ..self }
     }
 
-    pub(crate) const fn with_alternatives(self, alternative_clusters: fn(&Cluster, &str) -> Vec<Cluster>) -> Self {
+    pub(crate) const fn with_alternatives(
+        self,
+        alternative_clusters: fn(&Cluster, &str) -> Vec<Cluster>,
+    ) -> Self {
         Self { alternative_clusters, ..self }
     }
 

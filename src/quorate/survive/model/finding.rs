@@ -8,7 +8,6 @@ use crate::scenario::{LocalizedText, words};
 
 /// Whether a cluster can perform an operation, such as a write or an election.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Answer {
     /// The cluster can perform the operation, although possibly after a pause or only at some sites.
     Yes,
@@ -23,7 +22,6 @@ pub enum Answer {
 
 /// The operations that a cluster can still perform after failures.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct ClusterCapabilities {
     /// Whether the cluster has a leader or can elect one.
     pub elects: Answer,

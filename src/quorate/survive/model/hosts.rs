@@ -39,7 +39,6 @@ impl Cluster {
     }
 
     /// Moves a node to a machine, and to that machine's site. Nodes that name it as their host move with it.
-    #[doc(hidden)]
     pub fn set_host(&mut self, node: usize, host: &str) {
         let site = self.nodes.iter().find(|other| other.machine_name() == host).map(|other| other.site);
         let Some(name) = self.nodes.get(node).map(|own| own.name.clone()) else { return };

@@ -14,7 +14,6 @@ const LISTED_MAX: usize = 12;
 
 /// A part of a cluster that fails.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum FailedComponent {
     /// A node, by its index in [`Cluster::nodes`]. Losing a server also loses the other nodes on its [`Member::host`].
     Node(usize),
@@ -35,7 +34,6 @@ impl FailedComponent {
 
 /// A set of failures that happen at the same time.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct FailureStep {
     /// The nodes, sites and links that fail.
     pub losses: Vec<FailedComponent>,

@@ -36,7 +36,6 @@ impl Cluster {
     }
 
     /// Renames a node, and updates the hosts, partitions, options and assumptions that refer to it.
-    #[doc(hidden)]
     pub fn rename_node(&mut self, node: usize, name: &str) {
         let Some(own) = self.nodes.get_mut(node) else { return };
         let old = std::mem::replace(&mut own.name, name.to_owned());
@@ -62,7 +61,6 @@ impl Cluster {
     /// Removes a node and its replicas. The other nodes on its machine still share that machine.
     ///
     /// If the node had the only replica of a partition, the cluster then fails [`Cluster::check`].
-    #[doc(hidden)]
     pub fn remove_node(&mut self, node: usize) {
         if node >= self.nodes.len() {
             return;

@@ -18,7 +18,6 @@ pub const STEPS_MAX: usize = 1_000;
 
 /// A field of a node that only some systems have.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Attribute {
     /// A node can have a number of votes other than 1, up to [`System::votes_max`].
     Votes,
@@ -44,7 +43,6 @@ pub enum Attribute {
 
 /// The declaration of a system option that Quorate models.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct OptionSpec {
     /// The option's name in the real system, which is also its key in [`Cluster::options`](super::Cluster::options).
     pub id: &'static str,
@@ -54,7 +52,6 @@ pub struct OptionSpec {
 
 /// The type of an option's value.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum OptionKind {
     /// `true` or `false`.
     Flag,

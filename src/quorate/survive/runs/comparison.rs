@@ -10,7 +10,6 @@ use crate::survive::table::{FailureTableRow, FaultToleranceReport, example_data_
 
 /// Returns paragraphs to show instead of [`FaultToleranceReport::data`]. They compare a row that loses writes under the old or
 /// the new settings. Returns `None` if there is no such row, or if the change is not limited to options.
-#[doc(hidden)]
 #[must_use]
 pub fn compare_settings(
     [(old, before), (new, after)]: [(&Cluster, &FaultToleranceReport); 2],

@@ -18,7 +18,6 @@ const TRIED_MAX: usize = 16;
 
 /// A recommended change that improves a cluster's fault tolerance.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Advice {
     /// A description of the change, its benefit and its drawbacks.
     pub text: LocalizedText,

@@ -3,7 +3,6 @@
 use super::rows::FailureDomain;
 use super::weakness::ClusterWeaknesses;
 use super::{Advice, advice, availability, data, order, review, rows};
-use crate::model::Text;
 use crate::scenario::{LocalizedText, words};
 use crate::survive::model::analysis::{Assumption, ClusterAnalysis, FailureAssessment};
 use crate::survive::model::durability::describe_recovery_risk;
@@ -14,7 +13,6 @@ use crate::verdict::Judgement;
 
 /// A section of the failure table.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-#[non_exhaustive]
 pub enum FailureCategory {
     /// One or more nodes fail at the same time.
     Nodes,
@@ -28,23 +26,8 @@ pub enum FailureCategory {
     Order,
 }
 
-impl FailureCategory {
-    /// Returns the heading of this section of the table.
-    #[must_use]
-    const fn name(self) -> Text {
-        match self {
-            Self::Nodes => text!("Nodes"),
-            Self::Sites => text!("Sites"),
-            Self::Links => text!("Links"),
-            Self::Pairs => text!("Two at once"),
-            Self::Order => text!("Successive failures and clean shutdowns"),
-        }
-    }
-}
-
 /// A row of the failure table, which groups the failure cases that have the same outcome.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct FailureTableRow {
     /// The section of the table that contains this row.
     pub group: FailureCategory,
@@ -147,7 +130,6 @@ impl FailureTableRow {
     }
 
     /// The symbol that precedes the verdict.
-    #[doc(hidden)]
     #[must_use]
     pub const fn severity_symbol(&self) -> char {
         match self.severity {
@@ -174,7 +156,6 @@ impl FailureTableRow {
 
 /// A report on which failures a cluster survives.
 #[derive(Clone, Debug, Default, PartialEq)]
-#[non_exhaustive]
 pub struct FaultToleranceReport {
     /// A sentence that states the system's quorum rule with this cluster's numbers.
     pub rule: LocalizedText,
@@ -210,7 +191,6 @@ pub struct FaultToleranceReport {
 
 impl FaultToleranceReport {
     /// Returns the indices of the failure table's rows, starting with the rows in which the fewest failures cause harm.
-    #[doc(hidden)]
     #[must_use]
     pub fn weakest_first(&self) -> Vec<usize> {
         let mut order: Vec<usize> = (0..self.rows.len()).collect();

@@ -88,7 +88,7 @@ impl FaultToleranceReport {
             |order: &[usize], loses| order.iter().any(|index| self.rows[*index].loses_writes == loses);
         let required = |order: &[usize]| {
             self.format_findings(order, false, lang)
-                + &format_paragraph(Some(&self.data).filter(|_| !shows(order, Answer::Yes)), lang)
+                + &format_paragraph((!shows(order, Answer::Yes)).then_some(&self.data), lang)
         };
         let mut order = self.weakest_first();
         order.truncate(*SUMMARY_ROWS.end());
@@ -135,8 +135,8 @@ impl FaultToleranceReport {
                 row.severity_symbol(),
                 verdict.get(lang)
             );
-            let why = Some(&row.why).filter(|_| is_full || *index == order[0]);
-            let data_why = Some(&row.data_why).filter(|_| is_full && row.loses_writes == Answer::Yes);
+            let why = (is_full || *index == order[0]).then_some(&row.why);
+            let data_why = (is_full && row.loses_writes == Answer::Yes).then_some(&row.data_why);
             text.extend(why.into_iter().chain(data_why).map(|why| format!("       {}\n", why.get(lang))));
         }
         text

@@ -31,7 +31,6 @@ const EXTRA_BISECTION_RUNS: usize = 200;
 
 /// A range of parameter values whose runs have the same kind of outcome.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct OutcomeRange {
     /// The parameter values that this range covers, such as fault times in µs.
     pub values: RangeInclusive<u64>,
@@ -52,7 +51,6 @@ pub struct OutcomeRange {
 
 impl OutcomeRange {
     /// The label in a word or two, for a narrow range.
-    #[doc(hidden)]
     #[must_use]
     pub fn short_label(&self, lang: Lang) -> String {
         match &self.label_and_shared_facts.0 {
@@ -64,7 +62,6 @@ impl OutcomeRange {
 
     /// Returns whether this range has been examined and has either a different outcome from `other`, or a label
     /// that does not apply to `other`.
-    #[doc(hidden)]
     #[must_use]
     pub fn differs_from(&self, other: &Self) -> bool {
         let is_shared =

@@ -16,7 +16,6 @@ pub fn weights_matter(spec: &Spec, layout: &Layout) -> bool {
 
 /// The nodes that have voted yes, the crashed nodes and the sides of any partition.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct VotesBarState {
     /// The quorums shown in the diagram, each with its hue, from oldest to newest.
     pub quorums: Vec<(NodeSet, u8)>,

@@ -54,7 +54,6 @@ pub(crate) struct ElementSizes {
     pub row_height: f64,
     /// The width and height of a log slot, including the gap beside it.
     pub log_slot: Point,
-    /// The size of a client.
     pub client: Point,
     /// The height of a group's title.
     pub title_height: f64,

@@ -304,8 +304,8 @@ fn disjoint_quorum_witness<'a>(
 fn pending_votes(words: &SceneFormatter, frame: &Frame, node: &NodeFrame) -> Option<QuorumVotes> {
     let gathering = node.gathering.filter(|gathering| !gathering.yes.is_empty())?;
     let (inspection, phase) = (words.run.inspect(node.id), usize::from(gathering.phase));
-    let slot = Some(inspection.commit + 1)
-        .filter(|_| inspection.leads && inspection.log.is_some() && phase + 1 == words.spec.phases.len());
+    let slot = (inspection.leads && inspection.log.is_some() && phase + 1 == words.spec.phases.len())
+        .then_some(inspection.commit + 1);
     let command = slot.and_then(|slot| inspection.held(slot)).map(|entry| entry.command);
     let value =
         command.or(inspection.proposed.map(|(_, command)| command)).and_then(|command| command.op.value());

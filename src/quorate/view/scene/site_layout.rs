@@ -101,7 +101,7 @@ fn best_grid_layout(
     let mut found = None;
     for boxes_per_row in boxes_per_row {
         for members_per_row in
-            [Some(usual).filter(|_| input.groups.len() == 1), Some(2), Some(1), Some(largest + 1)]
+            [(input.groups.len() == 1).then_some(usual), Some(2), Some(1), Some(largest + 1)]
         {
             for main_axis in [first, 1 - first] {
                 let zooms = std::iter::successors(Some(input.zoom_max), |zoom| Some(zoom * ZOOM_STEP));

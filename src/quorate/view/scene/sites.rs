@@ -16,7 +16,6 @@ pub(crate) struct SceneSite {
 /// The link between two sites.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct SceneSiteLink {
-    /// The indices of the sites.
     pub site_indices: [usize; 2],
     /// The formatted latency.
     pub latency: Option<String>,

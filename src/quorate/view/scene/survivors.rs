@@ -11,7 +11,6 @@ use crate::sim::{Frame, Health};
 /// The voters of one quorum rule that remain available despite the faults.
 pub(crate) struct AvailableVoters {
     pub rule: Rule,
-    /// The voters that are up.
     pub up: NodeSet,
     /// The running voters that the best-connected node can reach, ranked by the phases for which they form a quorum
     /// and then by weight.

@@ -18,7 +18,6 @@ pub fn describe_event_rules(run: &dyn SimulatedRun, event: u32, lang: Lang) -> V
 
 /// The information in the trace about one message.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct MessageDetails {
     /// The message's type and packed arguments.
     pub fact: Fact,

@@ -257,7 +257,6 @@ pub(crate) enum ArrowStyle {
     Client,
 }
 
-/// The heading of a round.
 #[derive(Debug)]
 pub(crate) struct RoundHeading {
     /// The record with which the round begins.

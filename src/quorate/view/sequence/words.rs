@@ -157,7 +157,6 @@ impl<'a> SequenceFormatter<'a> {
         Some(format!("{} {entry}", word.label.get(self.formatter.lang)))
     }
 
-    /// The value that a vote is for.
     fn vote_value(&self, vote: &RoundMessage) -> Option<String> {
         let word = self.formatter.spec.messages.get(usize::from(vote.contents.code))?;
         let value = word.args.iter().zip(vote.contents.args).find(|((_, kind), _)| *kind == ArgKind::Value);

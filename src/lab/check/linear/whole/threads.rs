@@ -29,7 +29,6 @@ type ObjectSearchResult = (Result<Vec<u32>, ViolationHint>, BudgetUsage);
 impl LinearizabilityCheck {
     /// Searches all objects on up to `threads` threads. [`LinearizabilityCheck::advance`] then completes the check, with the same
     /// result as without this call.
-    #[doc(hidden)]
     pub fn search_in_parallel(&mut self, threads: usize) {
         let mut ahead = self.search_speculatively(threads);
         self.usage.pause_threshold = u64::MAX;

@@ -76,7 +76,11 @@ pub(super) struct Router<'a> {
 
 impl<'a> Router<'a> {
     /// Starts the nodes.
-    pub(crate) fn start(config: &'a ExecConfig, launcher: &'a Launcher<'a>, lang: Lang) -> Result<Self, CliError> {
+    pub(crate) fn start(
+        config: &'a ExecConfig,
+        launcher: &'a Launcher<'a>,
+        lang: Lang,
+    ) -> Result<Self, CliError> {
         let (plan, nodes) = (&config.plan, config.roster.size);
         let mut router = Self {
             config,

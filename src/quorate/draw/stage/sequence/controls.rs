@@ -19,7 +19,6 @@ const FOCUSABLE_MESSAGES_MAX: usize = 300;
 
 /// A place on a lane between two messages, to which a crash can be moved.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct CrashPosition {
     /// The (x, y) position on the node's lane to which the crash marker can be dragged, in pixels.
     pub point: (f64, f64),

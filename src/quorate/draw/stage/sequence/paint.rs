@@ -249,9 +249,9 @@ impl SequenceDrawing {
     fn draw_lanes(&self) -> Vec<Shape> {
         let (geometry, layout, mut shapes) = (&self.geometry, &self.layout, Vec::new());
         let end = if self.overflows() { layout.end } else { geometry.viewport_end };
-        for lane in 0..self.diagram.lanes.len() {
-            let across = geometry.lane_offset(lane);
-            let class = if self.diagram.lanes[lane].nodes.len() > 1 { "sq-lane merged" } else { "sq-lane" };
+        for (index, lane) in self.diagram.lanes.iter().enumerate() {
+            let across = geometry.lane_offset(index);
+            let class = if lane.nodes.len() > 1 { "sq-lane merged" } else { "sq-lane" };
             shapes.push(Shape::path(
                 class,
                 polyline_path([geometry.lane_start, end].map(|along| geometry.xy_from_axes(along, across))),

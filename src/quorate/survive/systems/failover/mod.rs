@@ -143,7 +143,12 @@ impl FailoverState {
     }
 
     /// Returns the next state with a new primary, which accepts writes if the tally meets its threshold.
-    pub(crate) const fn fail_over_to(&self, primary: NodeId, tally: QuorumCount, clause: ClauseFormatter) -> Self {
+    pub(crate) const fn fail_over_to(
+        &self,
+        primary: NodeId,
+        tally: QuorumCount,
+        clause: ClauseFormatter,
+    ) -> Self {
         let verdict =
             if tally.is_met() { AvailabilityVerdict::FailsOver } else { AvailabilityVerdict::WritesBlocked };
         Self { primary, ..self.with_verdict(verdict, tally, clause) }

@@ -23,7 +23,6 @@ pub(super) struct PatroniFailover {
     pub is_sync_mode_strict: bool,
     pub is_failsafe: bool,
     pub is_paused: bool,
-    /// `synchronous_node_count`.
     pub synchronous_node_count: usize,
     /// The number of standbys that `synchronous_standby_names` requires. It is 0 if Patroni manages that parameter.
     pub named_standbys_required: usize,

@@ -27,7 +27,6 @@ pub(super) enum EntrySyntax {
     SpaceSeparated,
     /// A field of a reply other than `INFO` or raw RESP3.
     ReplyField,
-    /// A field of `INFO`.
     InfoField,
 }
 

@@ -99,7 +99,11 @@ pub(super) struct RedisTopology {
 
 impl RedisTopology {
     /// Adds the processes that these configuration files belong to.
-    pub(crate) fn add_processes_from_files(&mut self, files: &[RedisConfigFile<'_>], report: &mut ImportReport) {
+    pub(crate) fn add_processes_from_files(
+        &mut self,
+        files: &[RedisConfigFile<'_>],
+        report: &mut ImportReport,
+    ) {
         // `INFO` may contradict the other sources about who replicates from whom.
         let is_primary = |own: &RedisProcess| own.address.as_ref() == self.primary_addresses.first();
         let is_queried = |own: &RedisProcess| !is_primary(own) && own.address == self.queried_primary;

@@ -27,7 +27,6 @@ pub(super) fn unquoted(text: &str) -> &str {
     ['"', '\''].into_iter().find_map(|quote| text.strip_prefix(quote)?.strip_suffix(quote)).unwrap_or(text)
 }
 
-/// Splits `key: value`.
 pub(super) fn split_key_value(text: &str) -> Option<(&str, &str)> {
     let (key, value) = text.split_once(':')?;
     let name = unquoted(key.trim());
