@@ -208,3 +208,22 @@ fn a_crash_overrides_a_simultaneous_clean_shutdown_in_either_order() {
     assert_eq!(sends(json!([crash, clean])), expected);
     assert_eq!(sends(json!([clean, crash])), expected);
 }
+
+#[test]
+fn a_paused_node_cannot_shut_down_cleanly() {
+    let stop = json!({"crash": "S1", "from": 200, "clean": true});
+    let pause = |node: &str, from: u64, until: u64| json!({"pause": node, "from": from, "until": until});
+    for (faults, expected) in [
+        (json!([stop, pause("S1", 100, 500)]), Plain),
+        (json!([pause("S1", 200, 500), stop]), Plain),
+        (json!([stop, pause("S1", 200, 500)]), Clean),
+        (json!([stop, pause("S1", 100, 150)]), Clean),
+        (json!([stop, pause("S2", 100, 500)]), Clean),
+    ] {
+        let scenario =
+            from_json(&json!({"protocol": "raft", "faults": faults}).to_string()).expect("a scenario");
+        let run = scenario.run();
+        let crash = run.faults().iter().find(|fault| fault.kind.shutdown().is_some()).expect("the crash");
+        assert_eq!(variant_of(&crash.kind), expected, "{faults}");
+    }
+}

@@ -106,20 +106,28 @@ impl Network {
 impl Plan {
     /// Returns the faults as they take effect in a protocol, in the same order. The `diskless` nodes use no disk.
     ///
-    /// A clean shutdown during a disk stall becomes an ordinary crash, because the node cannot finish its writes.
-    /// Without an agent, an agent pause suspends the whole node.
+    /// Without an agent, an agent pause suspends the whole node. A clean shutdown during a pause or a disk stall
+    /// becomes an ordinary crash, because the node cannot finish its writes.
     #[must_use]
     pub fn effective_faults(&self, diskless: NodeSet, has_agent: bool) -> Vec<Fault> {
         let mut faults = self.faults.clone();
-        for fault in &mut faults {
-            if let FaultKind::Crash { node, shutdown: Shutdown::Clean, .. } = fault.kind
-                && !diskless.contains(node)
-                && self.faults.iter().any(|other| other.stalls_disk(node, fault.from))
-            {
-                fault.kind.simplify();
-            }
-            if !has_agent {
-                fault.kind.widen_agent_pause();
+        if !has_agent {
+            faults.iter_mut().for_each(|fault| fault.kind.widen_agent_pause());
+        }
+        for index in 0..faults.len() {
+            let FaultKind::Crash { node, shutdown: Shutdown::Clean, .. } = faults[index].kind else {
+                continue;
+            };
+            let at = faults[index].from;
+            let prevents_writes = |(place, other): (usize, &Fault)| {
+                // Faults with the same start begin in the order of the list.
+                let is_paused = other.kind == FaultKind::Pause { node }
+                    && other.lasts_at(at)
+                    && (other.from, place) < (at, index);
+                is_paused || other.stalls_disk(node, at) && !diskless.contains(node)
+            };
+            if faults.iter().enumerate().any(prevents_writes) {
+                faults[index].kind.simplify();
             }
         }
         faults
@@ -169,9 +177,17 @@ impl Plan {
             | ManualAction::PutOff { .. }
             | ManualAction::Propose { .. } => 0,
         });
-        let slow = self.faults.iter().map(|fault| match (&fault.kind, fault.until) {
-            (FaultKind::Slow { extra, .. }, None) => extra.seldom_exceeded(true).0,
-            _ => 0,
+        let slow = self.faults.iter().map(|fault| match &fault.kind {
+            FaultKind::Slow { extra, .. } if fault.until.is_none() => extra.seldom_exceeded(true).0,
+            FaultKind::Crash { .. }
+            | FaultKind::Pause { .. }
+            | FaultKind::AgentPause { .. }
+            | FaultKind::DiskStall { .. }
+            | FaultKind::Partition { .. }
+            | FaultKind::Cut { .. }
+            | FaultKind::Loss { .. }
+            | FaultKind::Slow { .. }
+            | FaultKind::Jump { .. } => 0,
         });
         let added = manual_delays.max().unwrap_or(0) + slow.max().unwrap_or(0);
         // Allow one message an extreme delay, because on a FIFO link all later messages wait for it.
@@ -195,12 +211,20 @@ impl Plan {
 
     /// The extra time, in µs, that timers and leases take because clocks jump back while they run.
     fn clock_rewind_delay_us(&self) -> u64 {
-        let jumps = self.faults.iter().map(|fault| match (&fault.kind, fault.until) {
+        let jumps = self.faults.iter().map(|fault| match &fault.kind {
             // A clock that jumped ahead jumps back when the fault ends.
-            (FaultKind::Jump { by_ms, .. }, until) if *by_ms < 0 || until.is_some() => {
+            FaultKind::Jump { by_ms, .. } if *by_ms < 0 || fault.until.is_some() => {
                 by_ms.unsigned_abs().into()
             }
-            _ => 0u64,
+            FaultKind::Crash { .. }
+            | FaultKind::Pause { .. }
+            | FaultKind::AgentPause { .. }
+            | FaultKind::DiskStall { .. }
+            | FaultKind::Partition { .. }
+            | FaultKind::Cut { .. }
+            | FaultKind::Loss { .. }
+            | FaultKind::Slow { .. }
+            | FaultKind::Jump { .. } => 0u64,
         });
         let back = Span::ms(jumps.sum());
         self.clocks.iter().map(|clock| clock.true_span(back)).fold(back, Span::max).0
