@@ -55,7 +55,7 @@ fn render_control(part: &SetupSectionProps, setting: &'static Setting) -> Html {
         return settings::render_control(part, setting);
     };
     let (name, set) = (host.setting_name(setting, lang), settings::setter(part, setting));
-    let on_step = Callback::from(move |to: u32| set(to.into(), None));
+    let on_step = Callback::from(move |by| set(now.saturating_add_signed(by).into(), None));
     let names = [words::ONE_FEWER, words::ONE_MORE].map(|text| localize(text, lang, &[("what", name)]));
     render_setting_row(name, "", render_stepper(now, least..=most, names, &on_step))
 }

@@ -287,12 +287,12 @@ fn render_weight_stepper(host: &Host, node: NodeId, lang: Lang) -> Option<Html> 
             && session.scenario().cluster.is_none()
             && !session.run().spec().phases.is_empty()
             && weights_matter(session.run().spec(), session.focused().layout());
-        session.focused().scenario().weights.get(node.index()).copied().filter(|_| may)
+        session.scenario_for(Parameter::Weight(node)).weights.get(node.index()).copied().filter(|_| may)
     })?;
     let [name, fewer, more] = host.weight_control_labels(node, lang);
     let host = host.clone();
-    let on_step = Callback::from(move |to: u32| {
-        host.set_parameter(Parameter::Weight(node), to.into(), None);
+    let on_step = Callback::from(move |by: i32| {
+        host.perform(Edit::Adjust(Parameter::Weight(node), by.into()));
         host.perform(Command::Explain(ExplanationTopic::Node(node)));
     });
     Some(html! {

@@ -90,17 +90,21 @@ fn render_threshold_steppers(host: &Host, side: Side, lang: Lang) -> Html {
     let steppers = phases.filter(|_| may && scenario.quorums.is_none() && scenario.cluster.is_none()).map(
         |(place, (phase, needed))| {
             let phase = phase.name.get(lang);
-            let host = host.clone();
-            let on_step = Callback::from(move |to: u32| {
+            let (host, needed) = (host.clone(), *needed);
+            let on_step = Callback::from(move |by| {
                 host.perform(Playback::Look(side));
-                host.set_parameter(Parameter::Threshold(Some(place)), to.into(), None);
+                host.set_parameter(
+                    Parameter::Threshold(Some(place)),
+                    needed.saturating_add_signed(by).into(),
+                    None,
+                );
             });
             let names =
                 [words::NEEDS_FEWER, words::NEEDS_MORE].map(|text| localize(text, lang, &[("phase", phase)]));
             html! {
                 <div class="pic-needs" role="group" aria-label={phase}>
                     <span aria-hidden="true">{ phase }</span>
-                    { render_stepper(*needed, 1..=total, names, &on_step) }
+                    { render_stepper(needed, 1..=total, names, &on_step) }
                 </div>
             }
         },

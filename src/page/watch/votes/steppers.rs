@@ -23,10 +23,10 @@ impl VotesBarView<'_> {
             let ([_, fewer, more], name) =
                 (host.weight_control_labels(node, self.lang), host.node_name(node));
             let gestures = Rc::clone(self.gestures);
-            let on_step = Callback::from(move |to: u32| {
+            let on_step = Callback::from(move |by: i32| {
                 host.set_active_parameter(Parameter::Weight(node), false);
                 // The session adds to its own value, because an earlier click may not have been rendered yet.
-                let edit = Edit::Adjust(Parameter::Weight(node), i64::from(to) - i64::from(weight));
+                let edit = Edit::Adjust(Parameter::Weight(node), by.into());
                 host.perform(Command::edit(edit, Some(gestures.current_id())));
             });
             let [fewer, more] =
