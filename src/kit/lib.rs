@@ -23,7 +23,7 @@
 //! | a safety property panics | it is violated with the reason |
 //!
 //! Each node runs twice and is cloned for every checkpoint, so it must not keep state behind a shared pointer such
-//! as `Rc<RefCell>`. Defects are not caught in liveness properties, figures, `asks`, or handwritten `Clone`, `Hash`
+//! as `Rc<RefCell>`. Defects are not caught in liveness properties, `asks`, or handwritten `Clone`, `Hash`
 //! and `Default` implementations. Infinite recursion aborts the CLI with Rust's stack overflow message, but the
 //! playground usually recovers from it.
 //!

@@ -81,7 +81,7 @@ fn dropped_or_assumed_input_prevents_a_verdict() {
         (format!("{}{TOPIC}", TOPIC.replace("Isr: 1,2,3", "Isr: 1")), "broker-2", "last-list"),
         (format!("{TOPIC}offsets.topic.replication.factor=1"), "broker-2", "internal-topics"),
         ("server.1=h:1:2\nserver.2=h:3:4\nserver.3=h:5:6".into(), "server.1", "one-address"),
-        (sentinel.into(), "redis-1", "other-primaries"),
+        (sentinel.into(), "server-on-oak", "other-primaries"),
         (mysql.into(), "a", "delayed-flush:sync_binlog"),
     ] {
         let result = after(&text, lost);

@@ -273,6 +273,7 @@ pub struct Setup<'a> {
     /// The weight of each node, and the threshold of each phase of the protocol.
     pub rule: &'a Rule,
     /// The sites, and the node configuration that the protocol supports.
+    #[doc(hidden)]
     pub topology: &'a Topology,
     /// The protocol's settings and flaws.
     pub settings: &'a Settings,

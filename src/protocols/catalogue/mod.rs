@@ -58,12 +58,14 @@ pub struct Details {
     /// Creates the liveness and reachability properties for a run.
     pub goals: fn(&Setup<'_>) -> Goals,
     /// Computes a run's predicted and measured metrics. `None` if theory makes no predictions.
+    #[doc(hidden)]
     pub figures: Option<PredictedMetricsFn>,
     /// The sequential model against which client replies are checked, if they must be linearizable.
     pub model: Option<Model>,
     /// The properties that are checked but not guaranteed. A violation shows a known limitation rather than a bug.
     pub unpromised: &'static [UnguaranteedProperty],
     /// Explains why a property is not guaranteed in a run, if that depends on the run's settings or faults.
+    #[doc(hidden)]
     pub conditions: Option<UnmetConditionFn>,
     /// Says what the real system does with settings that cannot work as intended. The run does the same.
     #[doc(hidden)]
@@ -102,6 +104,7 @@ pub struct Details {
     #[doc(hidden)]
     pub starting_state_kind: Option<StartingStateKind>,
     /// Whether the protocol supports arbiters, election priorities and an initial leader.
+    #[doc(hidden)]
     pub heeds: TopologySupport,
     /// Extra search keywords in any language, such as related topics and systems that use the protocol.
     pub keywords: &'static str,

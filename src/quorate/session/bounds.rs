@@ -176,10 +176,10 @@ pub(super) fn clamp_fault(fault: &Fault, nodes: usize) -> Option<Fault> {
             let most = JUMP_MAX as i32;
             FaultKind::Jump { nodes: nodes.and(everyone), by_ms: (*by_ms).clamp(-most, most) }
         }
-        kind @ (FaultKind::Crash { .. }
-        | FaultKind::Pause { .. }
-        | FaultKind::AgentPause { .. }
-        | FaultKind::DiskStall { .. }) => kind.with_node(kind.node().filter(|node| node.index() < nodes)?),
+        kind @ (FaultKind::Crash { node, .. }
+        | FaultKind::Pause { node }
+        | FaultKind::AgentPause { node }
+        | FaultKind::DiskStall { node }) => (node.index() < nodes).then(|| kind.clone())?,
     };
     let from = clamp_time(fault.from);
     let until = fault
