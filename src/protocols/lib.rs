@@ -1,4 +1,4 @@
-//! The protocols, one per folder. Begin with [`vote`], the simplest. The [`catalogue`] lists them all; `locking`,
+//! The protocols, one per folder. Begin with `vote`, the simplest. The [`catalogue`] lists them all; `locking`,
 //! `byzantine`, `inside` and `redirects` are shared by several.
 
 pub use quorate_lab::{check, explore, machines, model, quorum, sim};

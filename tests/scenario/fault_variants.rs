@@ -220,8 +220,8 @@ fn a_paused_node_cannot_shut_down_cleanly() {
         (json!([stop, pause("S1", 100, 150)]), Clean),
         (json!([stop, pause("S2", 100, 500)]), Clean),
     ] {
-        let scenario =
-            from_json(&json!({"protocol": "raft", "faults": faults}).to_string()).expect("a scenario");
+        let scenario = from_json(&json!({"version": 1, "protocol": "raft", "faults": faults}).to_string())
+            .expect("a scenario");
         let run = scenario.run();
         let crash = run.faults().iter().find(|fault| fault.kind.shutdown().is_some()).expect("the crash");
         assert_eq!(variant_of(&crash.kind), expected, "{faults}");

@@ -57,8 +57,8 @@ impl ExplorationStatus {
             Self::Violated => text!("A property is violated. This is a shortest counterexample."),
             Self::OutOfMemory => text!(
                 "The search stopped at its memory limit, so the results cover only the states visited so \
-                 far. To let it finish, reduce the constants or budgets, enable symmetry reduction, or \
-                 raise the limit."
+                 far. To let it finish, reduce the constants or budgets, enable symmetry reduction if the model \
+                 has it, or raise the limit."
             ),
         }
     }
@@ -143,7 +143,7 @@ impl Explorer {
     /// [`Explorer::symmetry`].
     ///
     /// # Panics
-    /// If the system has more than [`PROPERTIES_MAX`] properties.
+    /// If the system has more than `PROPERTIES_MAX` properties.
     #[must_use]
     pub fn new(system: Box<dyn System>, limits: Limits) -> Self {
         let width = system.width().max(1);

@@ -75,7 +75,7 @@ pub trait System {
     /// Lists the successors of a state, each with its action.
     fn successors(&mut self, state: &[u64], out: &mut SuccessorBuffer);
 
-    /// The properties to check; at most [`PROPERTIES_MAX`].
+    /// The properties to check; at most `PROPERTIES_MAX`.
     fn properties(&self) -> &[StateProperty];
 
     /// Evaluates the properties in a state and returns a mask with one bit per property. A bit is set if the state

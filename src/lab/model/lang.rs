@@ -259,7 +259,7 @@ pub const fn name_lengths<const N: usize>(lines: &[&str]) -> [usize; N] {
     lengths
 }
 
-/// A faster version of [`translated`] that first tries the lines whose [`name_lengths`] match.
+/// A faster version of `translated` that first tries the lines whose [`name_lengths`] match.
 #[must_use]
 pub const fn find_translation(lines: &[&'static str], mut lengths: &[usize], name: &str) -> &'static str {
     let wanted = name.len();

@@ -92,7 +92,7 @@ impl<'a> SmallestQuorumSearch<'a> {
 }
 
 /// Returns all quorums from which no member can be removed, sorted by size and then lexicographically. Returns
-/// `None` if there are more than [`MINIMAL_LISTED_MAX`], which cannot happen with up to 15 nodes.
+/// `None` if there are more than `MINIMAL_LISTED_MAX`, which cannot happen with up to 15 nodes.
 /// [`minimal_profile`] can always count them.
 ///
 /// ```

@@ -13,7 +13,7 @@ pub(crate) const VOTERS_MAX: usize = 1_000;
 const THRESHOLD_MAX: u128 = VOTERS_MAX as u128 * Stake::MAX.get();
 
 /// A query about a quorum system. It accepts everything that a [`RuleQuery`] does, plus weights up to
-/// [`Stake::MAX`] for up to [`VOTERS_MAX`] nodes.
+/// [`Stake::MAX`] for up to `VOTERS_MAX` nodes.
 ///
 /// ```
 /// use quorate_lab::quorum::spec::QuorumQuery;

@@ -32,7 +32,7 @@ impl RuleQuery {
     /// the expressions `reads` and `writes`.
     ///
     /// Sizes and resilience are null if there is no quorum. Lists of more than
-    /// [`MINIMAL_LISTED_MAX`](super::MINIMAL_LISTED_MAX) minimal quorums are null. Counts from 2⁶⁴ on, which
+    /// `MINIMAL_LISTED_MAX` minimal quorums are null. Counts from 2⁶⁴ on, which
     /// do not fit into JSON numbers, are strings of digits.
     ///
     /// With the `strategies` feature, a valid system also reports its optimal `load`, `load_exact` (a proven

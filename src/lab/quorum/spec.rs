@@ -217,7 +217,7 @@ fn parse_well_known_system(kind: &str, value: &Value, path: &str) -> Result<Well
 pub struct RuleQuery {
     /// The input fields that the report echoes, if present: `id`, `title`, `kind`, `spec` and `node_params`.
     pub asked: Map<String, Value>,
-    /// The quorum system, with the phases [`READ`] and [`WRITE`].
+    /// The quorum system, with the phases `READ` and `WRITE`.
     pub rule: Rule,
     /// The names of the nodes, in their order.
     pub nodes: Vec<String>,

@@ -42,7 +42,7 @@ pub struct PhaseAnalysis {
     pub possible: bool,
     /// The crashes after which there is still a quorum of this phase.
     pub survival: QuorumCrashTolerance,
-    /// The quorums with the fewest nodes in lexicographic order, at most [`SMALLEST_SHOWN_MAX`].
+    /// The quorums with the fewest nodes in lexicographic order, at most `SMALLEST_SHOWN_MAX`.
     pub smallest: Vec<NodeSet>,
     /// Whether there are more minimum-size quorums than `smallest` lists.
     pub smallest_more: bool,

@@ -285,7 +285,7 @@ pub(crate) fn parse_quorum_query(text: &str) -> Result<QuorumQuery, SpecError> {
     }
 }
 
-/// Runs a scenario with several protocols and returns the metrics ([`figures`]) of each run. The option `protocols`
+/// Runs a scenario with several protocols and returns the metrics (`figures`) of each run. The option `protocols`
 /// is a list of names, and defaults to all comparable protocols.
 ///
 /// # Errors

@@ -162,8 +162,12 @@ fn explore_protocol(
 ) -> Result<u8, CliError> {
     let name = &arguments.model;
     if !arguments.constants.is_empty() || !arguments.quorums.is_empty() || arguments.symmetry {
-        // Only specifications have constants and quorum systems.
-        return Err(CliError::Input(ExploreError::Model { name: name.clone() }.sentence(lang)));
+        let models = ExploreError::Model { name: name.clone() }.sentence(lang);
+        return Err(CliError::Input(said!(
+            lang,
+            "--constants, --quorums and --symmetry apply only to models, not to scenarios. {models}",
+            models
+        )));
     }
     let (scenario, _) = source::load_scenario(name, lang).map_err(|failure| match failure {
         // If the argument is not a file, it may be the mistyped name of a specification.

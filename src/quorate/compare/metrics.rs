@@ -23,7 +23,7 @@ pub struct RunMetrics {
     pub asked: u32,
     /// Number of requests that received a reply other than a rejection.
     pub answered: u32,
-    /// Number of rejections and client timeouts. See [`super::RequestOutcome::Refused`].
+    /// Number of rejections and client timeouts. See `RequestOutcome::Refused`.
     pub refused: u32,
     /// Number of requests that have no reply at the end of the run.
     pub open: u32,
@@ -37,7 +37,7 @@ pub struct RunMetrics {
     pub dropped: u32,
     /// Number of requests and replies between clients and nodes, including retries.
     pub with_clients: u32,
-    /// Estimated size of all messages between nodes, in bytes. See [`approx_message_bytes`] and
+    /// Estimated size of all messages between nodes, in bytes. See `approx_message_bytes` and
     /// [`Trace::bulk`](crate::sim::Trace::bulk).
     pub bytes: u64,
     /// Median number of sequential messages between a write's arrival and its reply. One round trip counts as 2.

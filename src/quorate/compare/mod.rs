@@ -10,7 +10,6 @@
 //! |---|---|
 //! | outcomes of requests over time | [`RequestOutcomes`] |
 //! | messages in a row behind an answer | `chain` |
-//! | acknowledged writes that were lost | [`lost_values`] |
 //! | all figures of a run | [`RunMetrics`] |
 //!
 //! ```

@@ -29,13 +29,13 @@ pub struct RequestOutcomes {
 /// The number of requests with each outcome in a time range.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct OutcomeCounts {
-    /// The number of requests that received a reply other than a rejection. See [`RequestOutcome::Answered`].
+    /// The number of requests that received a reply other than a rejection. See `RequestOutcome::Answered`.
     pub answered: u32,
-    /// The number of rejections and client timeouts. See [`RequestOutcome::Refused`].
+    /// The number of rejections and client timeouts. See `RequestOutcome::Refused`.
     pub refused: u32,
-    /// The number of reads that returned an outdated value. See [`RequestOutcome::Stale`].
+    /// The number of reads that returned an outdated value. See `RequestOutcome::Stale`.
     pub stale: u32,
-    /// The number of acknowledged writes that were lost. See [`RequestOutcome::Lost`].
+    /// The number of acknowledged writes that were lost. See `RequestOutcome::Lost`.
     pub lost: u32,
 }
 

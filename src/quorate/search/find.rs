@@ -29,7 +29,7 @@ impl Shard {
     const MOST: u64 = 1 << 32;
 
     /// Returns shard `index` (zero-based) of `count`, or `None` if `index` is out of range or `count` exceeds
-    /// [`Self::MOST`].
+    /// `MOST`.
     #[must_use]
     pub const fn new(index: u64, count: u64) -> Option<Self> {
         if index < count && count <= Self::MOST { Some(Self { index, count }) } else { None }

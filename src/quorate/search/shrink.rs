@@ -27,7 +27,7 @@ pub struct ShrinkResult {
     pub scenario: Scenario,
     /// The violation that the scenario produces.
     pub violation: Violation,
-    /// The number of notable events up to the violation. See [`count_notable_events`].
+    /// The number of notable events up to the violation. See `count_notable_events`.
     pub interesting: u32,
     /// The number of candidates that were tried.
     pub tries: u32,

@@ -125,7 +125,7 @@ impl Sweep {
     /// Creates the sweep that is defined in a scenario file.
     ///
     /// # Errors
-    /// Fails in the same cases as [`Sweep::new`] and [`Sweep::with_randomized_fields`], or if there are more
+    /// Fails in the same cases as [`Sweep::new`] and `Sweep::with_randomized_fields`, or if there are more
     /// published results than combinations of values.
     pub fn of(scenario: &Scenario, series: &SweepSpec) -> Result<Self, InputError> {
         Self::from_definition(scenario, series, None)
@@ -175,7 +175,7 @@ impl Sweep {
     /// Prepares a sweep, and checks each value of each axis before anything is run.
     ///
     /// # Errors
-    /// Fails if a value is invalid for its field, or if there would be more than [`POINTS_MAX`] runs.
+    /// Fails if a value is invalid for its field, or if there would be more than `POINTS_MAX` runs.
     pub fn new(
         scenario: &Scenario,
         mut axes: Vec<Axis>,

@@ -4,14 +4,14 @@
 //! | what | where |
 //! |---|---|
 //! | colour of a term or ballot | [`hue`] |
-//! | progress of a quorum | [`QuorumTally`] |
+//! | progress of a quorum | `QuorumTally` |
 //! | nodes, logs, quorums and messages at a moment | `scene`, which [`crate::draw::ClusterDiagram`] draws |
 //! | the round at a moment, in a line | `CurrentRound` |
 //! | rounds and messages in order | `sequence`, which it also draws |
 //! | role and health of each node over time | [`LaneHistory`] |
 //! | effect of a change on the run | [`ComparableSummary`] |
 //! | positions of times and lanes on the timeline | [`Lanes`] |
-//! | messages drawn between lanes | [`arrows`] |
+//! | messages drawn between lanes | `arrows` |
 //! | windows of faults | [`fault_windows`] |
 //! | what is happening, in a sentence | [`caption`] |
 //! | status of the properties | [`CheckStatus`] |

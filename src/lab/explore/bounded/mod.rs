@@ -96,7 +96,7 @@ impl BoundedSystem {
     /// given, client operations are also checked for linearizability.
     ///
     /// # Panics
-    /// If there are more than [`PROPERTIES_MAX`] properties.
+    /// If there are more than `PROPERTIES_MAX` properties.
     #[must_use]
     pub fn new<P: Protocol>(
         setup: &Setup<'_>,

@@ -40,7 +40,7 @@ const TOTAL_MEMORY_MAX: usize = 512 << 20;
 pub const DEPTH_MAX: u32 = 400;
 /// The wall-clock limit per event, as a last resort against slow steps. A run that exceeds it is inconclusive.
 const TIME_MS_MAX: u32 = 3_000;
-/// A thread stack size that no data structure within [`MEMORY_MAX`] can overflow. Only the used part takes up memory.
+/// A thread stack size that no data structure within `MEMORY_MAX` can overflow. Only the used part takes up memory.
 pub const THREAD_STACK_BYTES: usize = 8 * MEMORY_MAX;
 
 /// The number of steps between QuickJS's calls to the interrupt handler.

@@ -19,7 +19,7 @@ pub const STEPS_MAX: usize = 1_000;
 /// A field of a node that only some systems have.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Attribute {
-    /// A node can have a number of votes other than 1, up to [`System::votes_max`].
+    /// A node can have a number of votes other than 1, up to `System::votes_max`.
     Votes,
     /// A node can vote without storing data.
     Arbiter,
