@@ -120,7 +120,7 @@ impl Graph {
 
     /// The number of neighbours of a node.
     #[must_use]
-    pub(crate) fn degree(&self, node: usize) -> i64 {
+    pub fn degree(&self, node: usize) -> i64 {
         self.neighbours(node).len() as i64
     }
 
