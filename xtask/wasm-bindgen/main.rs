@@ -121,8 +121,11 @@ fn bind(order: &Order, wasm: &Path) -> Result<()> {
     let mut bindgen = Bindgen::new();
     bindgen.input_path(wasm).out_name(&order.name).web(true)?.typescript(false);
     // The parts put their functions into the table of the main part, which is one of these exports.
-    bindgen.keep_lld_exports(true);
+    bindgen.keep_lld_exports(true).demangle(false);
     let mut output = bindgen.generate_output()?;
+    for function in output.wasm_mut().funcs.iter_mut() {
+        function.name = function.name.as_deref().map(sortable_name);
+    }
     // Each import's name ends in a hash, which gzip cannot compress, in both files. Its index is just as unique.
     let mut renamed = Vec::new();
     for (index, import) in output.wasm_mut().imports.iter_mut().enumerate() {
@@ -137,6 +140,17 @@ fn bind(order: &Order, wasm: &Path) -> Result<()> {
     let path = order.folder.join(format!("{}.js", order.name));
     let script = fs::read_to_string(&path)?;
     Ok(fs::write(path, renamed.iter().fold(script, |script, (long, short)| script.replace(long, short)))?)
+}
+
+/// Returns a function's readable name, with its trait first if it has one. wasm-opt orders functions by name, and the
+/// implementations of one trait method resemble each other, so gzip compresses them better side by side.
+fn sortable_name(symbol: &str) -> String {
+    let name = format!("{:#}", rustc_demangle::demangle(symbol));
+    let name = name.trim_start_matches('<');
+    match name.rsplit_once(" as ") {
+        Some((implementor, method)) => format!("{method} for {implementor}"),
+        None => name.to_owned(),
+    }
 }
 
 /// The arguments of `wasm-bindgen` that are used here.

@@ -93,7 +93,7 @@ impl<'a> Merged<'a> {
             let Name::Function(functions) = kind? else { continue };
             for function in functions {
                 let function = function?;
-                self.names.append(offsets.functions + function.index, function.name);
+                self.names.append(offsets.functions + function.index, &crate::sortable_name(function.name));
             }
         }
         Ok(())

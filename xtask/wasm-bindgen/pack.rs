@@ -65,12 +65,9 @@ pub fn pack(folder: &Path, needed: HashMap<String, Vec<String>>) -> Result<Neede
     for Pack { mut files, parts, entry, .. } in packs {
         files.sort_by_key(|(bytes, _)| Reverse(*bytes));
         let name = entry.as_ref().unwrap_or(&files[0].1);
-        if files.len() > 1 {
-            let modules =
-                files.iter().map(|(_, name)| fs::read(path(name))).collect::<Result<Vec<_>, _>>()?;
-            files.iter().try_for_each(|(_, name)| fs::remove_file(path(name)))?;
-            fs::write(path(name), merge::merge(&modules)?)?;
-        }
+        let modules = files.iter().map(|(_, name)| fs::read(path(name))).collect::<Result<Vec<_>, _>>()?;
+        files.iter().try_for_each(|(_, name)| fs::remove_file(path(name)))?;
+        fs::write(path(name), merge::merge(&modules)?)?;
         let users = needed.values_mut().enumerate().filter(|(part, _)| parts >> part & 1 == 1);
         users.for_each(|(_, files)| files.push(name.clone()));
     }
