@@ -60,13 +60,16 @@ impl OpenError {
     }
 }
 
-/// Starts a session. A short run is computed immediately because an off-screen embed gets no animation frames.
 fn start_session((scenario, at): ScenarioAtTime, is_live: bool) -> Session {
-    let mut starting = if is_live {
+    finish_loading(if is_live {
         SessionLoader::live(scenario, at, dom::now_ms)
     } else {
         SessionLoader::new(scenario, at, dom::now_ms)
-    };
+    })
+}
+
+/// A short run is computed immediately because an off-screen embed gets no animation frames.
+fn finish_loading(mut starting: SessionLoader) -> Session {
     while starting.advance() {}
     let mut session = starting.finish();
     play_if_live(&mut session);
@@ -88,7 +91,7 @@ pub(crate) fn is_first_visit() -> bool {
 
 /// Opens the sandbox of the first protocol.
 pub(crate) fn sandbox() -> InitialSession {
-    InitialSession::new(start_session((Scenario::sandbox(&PROTOCOLS[0]), None), true), false)
+    InitialSession::new(finish_loading(SessionLoader::sandbox(&PROTOCOLS[0], dom::now_ms)), false)
 }
 
 /// Opens the first scenario in the gallery.

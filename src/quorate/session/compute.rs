@@ -2,6 +2,7 @@
 
 use super::displayed_run::ComputeStatus;
 use super::{DirtyFlags, DisplayedRun, Session, Side};
+use crate::catalogue::Entry;
 use crate::model::Time;
 use crate::scenario::Scenario;
 use crate::sim::{Progress, RunPosition};
@@ -45,6 +46,16 @@ impl SessionLoader {
     #[must_use]
     pub fn live(scenario: Scenario, at: Option<Time>, clock: WallClock) -> Self {
         Self { session: Session::new_uncomputed(scenario.into_live(), at, clock, true), slices_computed: 0 }
+    }
+
+    /// Loads a protocol's sandbox. The first download calls this instead of `live`, which would add the scenario reader
+    /// to it.
+    #[must_use]
+    pub fn sandbox(entry: &'static Entry, clock: WallClock) -> Self {
+        Self {
+            session: Session::new_uncomputed(Scenario::sandbox(entry), None, clock, true),
+            slices_computed: 0,
+        }
     }
 
     /// Simulates the next slice of the session's runs. Returns `false` if the runs are complete or the limit on
