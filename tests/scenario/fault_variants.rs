@@ -217,6 +217,8 @@ fn a_paused_node_cannot_shut_down_cleanly() {
         (json!([stop, pause("S1", 100, 500)]), Plain),
         (json!([pause("S1", 200, 500), stop]), Plain),
         (json!([stop, pause("S1", 200, 500)]), Clean),
+        (json!([stop, pause("S1", 100, 200)]), Plain),
+        (json!([pause("S1", 100, 200), stop]), Clean),
         (json!([stop, pause("S1", 100, 150)]), Clean),
         (json!([stop, pause("S2", 100, 500)]), Clean),
     ] {

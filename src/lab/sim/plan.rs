@@ -120,9 +120,9 @@ impl Plan {
             };
             let at = faults[index].from;
             let prevents_writes = |(place, other): (usize, &Fault)| {
-                // Faults with the same start begin in the order of the list.
+                // Faults that start or end at the same time do so in the order of the list.
                 let is_paused = other.kind == FaultKind::Pause { node }
-                    && other.lasts_at(at)
+                    && other.until.is_none_or(|until| (at, index) < (until, place))
                     && (other.from, place) < (at, index);
                 is_paused || other.stalls_disk(node, at) && !diskless.contains(node)
             };
