@@ -64,9 +64,11 @@ fn searches_find_defects() {
 fn a_run_that_drowns_in_messages_is_undecided() {
     let (_, said) = guests("sweep - --seeds 2 --lines", &unruly("floods", &json!([])));
     assert!(said.contains(r#""outcome":"undecided""#), "{said}");
-    let (_, said) = guests("find - --schedules 3", &unruly("floods", &json!([])));
+    let (code, said) = guests("find - --schedules 3", &unruly("floods", &json!([])));
+    assert_eq!(code, Some(2), "{said}");
+    let (report, _reason) = said.split_once('\n').expect("a report, and why there is no verdict");
     assert!(
-        serde_json::from_str::<Value>(&said).expect("a report")["undecided"].as_u64() > Some(0),
+        serde_json::from_str::<Value>(report).expect("a report")["undecided"].as_u64() > Some(0),
         "{said}"
     );
 }
