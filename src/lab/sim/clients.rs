@@ -520,6 +520,17 @@ pub struct Operation {
     pub tries: u32,
 }
 
+/// The events of a request. A recording of a real system has the default.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct RequestEvents {
+    /// The event in which the client first sent the request.
+    pub call: u32,
+    /// The event in which the client sent the latest attempt.
+    pub last_attempt: u32,
+    /// The event in which the client got its reply or gave up.
+    pub reply: Option<u32>,
+}
+
 /// An attempt that got no answer before its client's timeout.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct TimedOutAttempt {
@@ -535,6 +546,8 @@ pub struct TimedOutAttempt {
 #[derive(Clone, Debug, Default)]
 pub struct History {
     operations: Vec<Operation>,
+    /// The events of each operation.
+    pub(super) events: Vec<RequestEvents>,
     /// All commands that were requested, in order.
     requested_commands: Vec<Command>,
     /// For each client, the indices of its requests in `operations`, in order of sequence number.
@@ -565,6 +578,7 @@ impl History {
         let place = self.operations.len() as u32;
         self.indices_by_client[client].push(place);
         self.operations.push(Operation { command, called: at, node, returned: None, tries: 1 });
+        self.events.push(RequestEvents::default());
         self.requested_commands.push(command);
         place
     }
@@ -583,11 +597,17 @@ impl History {
         }));
     }
 
-    pub(super) fn record_retry(&mut self, request: RequestId) {
-        let place = self.operation_index(request);
-        if let Some(operation) = place.and_then(|place| self.operations.get_mut(place as usize)) {
-            operation.tries += 1;
+    pub(super) fn record_retry(&mut self, request: RequestId, event: u32) {
+        if let Some(place) = self.operation_index(request) {
+            self.operations[place as usize].tries += 1;
+            self.events[place as usize].last_attempt = event;
         }
+    }
+
+    /// Returns the events of a request, or `None` if the request is unknown.
+    #[must_use]
+    pub fn events(&self, request: RequestId) -> Option<RequestEvents> {
+        Some(self.events[self.operation_index(request)? as usize])
     }
 
     /// Records the response to a request. Returns the operation's index in the history, or `None` if the request is

@@ -2,6 +2,7 @@
 //! queue, the links, the hosts with their timers and disks, and the clients.
 
 use super::active_faults::ActiveFaults;
+use super::cause::{InputKind, Link};
 use super::clients::{Client, ClientPlan, ClientTimeoutAction, OutstandingRequest, Pace, ReplyHandling};
 use super::host::SimulatedHost;
 use super::network::{ManualMessageActions, SimulatedNetwork};
@@ -38,6 +39,8 @@ pub(super) enum SimEvent {
     DiskWriteDone {
         node: NodeId,
         incarnation: u32,
+        /// The index of the disk stall that delayed the write.
+        held_by: Option<u16>,
     },
     /// A fault begins or ends.
     Fault {
@@ -58,6 +61,7 @@ pub(super) enum SimEvent {
         op: Op,
         node: NodeId,
         hop: ClientLinkHop,
+        sent_by: u32,
     },
     /// A response arrives at a client.
     Response {
@@ -66,6 +70,7 @@ pub(super) enum SimEvent {
         node: NodeId,
         message_number: u32,
         hop: ClientLinkHop,
+        sent_by: u32,
     },
     /// A manual action fires or postpones a timer, or sends a request.
     ManualAction {
@@ -97,6 +102,8 @@ pub(super) struct SimCore {
     pub(super) queue: Queue<SimEvent>,
     pub(super) network: SimulatedNetwork,
     pub(super) active_faults: ActiveFaults,
+    /// The index of the fault that most recently began or ended.
+    pub(super) latest_fault: u16,
     /// The nodes with a write that would have finished by now if their disk were not stalled.
     pub(super) overdue_writes: NodeSet,
     pub(super) hosts: Vec<SimulatedHost<SimEvent>>,
@@ -141,6 +148,7 @@ impl SimCore {
             queue: Queue::new(),
             network: SimulatedNetwork::new(spec, &plan),
             active_faults: ActiveFaults::new(nodes).with_diskless_nodes(diskless),
+            latest_fault: 0,
             overdue_writes: NodeSet::EMPTY,
             hosts: (0..nodes).map(|node| SimulatedHost::new(clock(node), spec.timers.len())).collect(),
             clients,
@@ -260,7 +268,7 @@ impl SimCore {
             RandomStream::of(self.plan.seed, RandomSource::Timer, place, timer.times_set).span(range)
         };
         timer.armed = true;
-        timer.set_at = self.now;
+        (timer.set_at, timer.set_by) = (self.now, self.event_count);
         timer.fires_at = self.now + clock.true_span(span);
         if self.plan.timers_by_hand {
             return;
@@ -305,7 +313,7 @@ impl SimCore {
         match *event {
             SimEvent::Timer { node, code } => self.poll_timer(node, code),
             SimEvent::ClientTimeout { client } => self.poll_client_timeout(client),
-            SimEvent::DiskWriteDone { node, incarnation } => {
+            SimEvent::DiskWriteDone { node, incarnation, .. } => {
                 self.hosts[node.index()].incarnation == incarnation && !self.defer_if_stalled(node)
             }
             SimEvent::MessageArrives { .. }
@@ -317,6 +325,49 @@ impl SimCore {
             | SimEvent::ManualAction { .. }
             | SimEvent::Reconfigure { .. } => true,
         }
+    }
+
+    /// Records the cause of the current event. A client's timeout is linked once its request is known.
+    #[inline]
+    pub(super) fn record_cause(&self, event: &SimEvent, recorder: &mut Recorder) {
+        let link = match *event {
+            SimEvent::MessageArrives { slot } if self.queue.was_ahead => {
+                let Some((envelope, trace)) = self.network.get(slot).zip(recorder.trace.as_ref()) else {
+                    return;
+                };
+                self.link(
+                    InputKind::Message,
+                    envelope.to,
+                    trace.event_of(envelope.send_record_index as usize),
+                )
+            }
+            SimEvent::Timer { node, code } => {
+                let timer = &self.hosts[node.index()].timers[usize::from(code)];
+                self.link(InputKind::Timer(code), node, timer.set_by)
+            }
+            SimEvent::DiskWriteDone { node, held_by, .. } => {
+                let link =
+                    self.link(InputKind::DiskWrite, node, self.hosts[node.index()].disk_write_started_by);
+                Link { held_by: link.held_by.or(held_by), ..link }
+            }
+            SimEvent::Request { node, sent_by, .. } => self.link(InputKind::Request, node, sent_by),
+            SimEvent::Response { node, sent_by, .. } => self.link(InputKind::Reply, node, sent_by),
+            SimEvent::MessageArrives { .. }
+            | SimEvent::MessageLost { .. }
+            | SimEvent::Fault { .. }
+            | SimEvent::IssueRequest { .. }
+            | SimEvent::ClientTimeout { .. }
+            | SimEvent::ManualAction { .. }
+            | SimEvent::Reconfigure { .. } => return,
+        };
+        recorder.record_link(link);
+    }
+
+    #[inline]
+    fn link(&self, input: InputKind, node: NodeId, cause: u32) -> Link {
+        // Only a backlog is scheduled ahead, so it is handled directly after the end of the fault that held it.
+        let held_by = self.queue.was_ahead.then_some(self.latest_fault);
+        Link { event: self.event_count, cause, at_us: self.now.0 as u32, input, node, held_by }
     }
 
     /// The quorum rule that a node with this configuration uses.
@@ -348,10 +399,11 @@ impl SimCore {
     pub(super) fn begin_disk_write(&mut self, node: NodeId) {
         let host = &mut self.hosts[node.index()];
         host.disk_writes_started += 1;
+        host.disk_write_started_by = self.event_count;
         let mut stream =
             RandomStream::of(self.plan.seed, RandomSource::Disk, u32::from(node.0), host.disk_writes_started);
         let done = self.now + self.plan.disk.draw(&mut stream);
-        self.queue.push(done, SimEvent::DiskWriteDone { node, incarnation: host.incarnation });
+        self.queue.push(done, SimEvent::DiskWriteDone { node, incarnation: host.incarnation, held_by: None });
     }
 
     /// Samples the arrival time of a message sent now between a client and a node, and its inter-node hop. A client
@@ -393,7 +445,10 @@ impl SimCore {
         if let Some(context) = context {
             self.in_flight_contexts.insert(message_number, context);
         }
-        self.queue.push(at, SimEvent::Response { id, outcome, node, message_number, hop });
+        self.queue.push(
+            at,
+            SimEvent::Response { id, outcome, node, message_number, hop, sent_by: self.event_count },
+        );
     }
 
     /// Returns the causal context that a client sends with request `id`.
@@ -414,13 +469,14 @@ impl SimCore {
             if pending.attempt_count == 1 {
                 recorder.record_invocation(self.now, command, pending.node);
             } else {
-                recorder.history.record_retry(id);
+                recorder.history.record_retry(id, self.event_count);
             }
             let call = RecordDetail::Call { command, attempt: pending.attempt_count };
             recorder.push(Record::new(self.now, pending.node, call));
         }
         let (at, hop) = self.sample_client_arrival(id.client, pending.node, true);
-        self.queue.push(at, SimEvent::Request { id, op: pending.op, node: pending.node, hop });
+        let sent_by = self.event_count;
+        self.queue.push(at, SimEvent::Request { id, op: pending.op, node: pending.node, hop, sent_by });
         self.schedule_client_timeout(client);
     }
 
@@ -460,6 +516,9 @@ impl SimCore {
         let id = self.clients[usize::from(client)].request(pending.seq);
         if let Some(recorder) = recorder.as_deref_mut() {
             recorder.history.record_timeout(self.now, id, !pending.given_up);
+            if let Some(attempt) = recorder.history.events(id).map(|events| events.last_attempt) {
+                recorder.record_link(self.link(InputKind::ClientTimeout, pending.node, attempt));
+            }
         }
         if pending.given_up {
             self.record_outcome(id, Outcome::Unknown, (pending.node, ClientLinkHop::default()), recorder);

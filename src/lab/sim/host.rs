@@ -29,6 +29,8 @@ pub struct Timer {
     pub(super) queued_event_at: Option<Time>,
     /// The number of times that the timer has been set, which selects the random stream for its next duration.
     pub(super) times_set: u32,
+    /// The event that started the timer.
+    pub(super) set_by: u32,
 }
 
 /// The machine that a node runs on.
@@ -46,6 +48,8 @@ pub(super) struct SimulatedHost<E> {
     /// The input that arrived while the node or its failover agent was paused, or that waits for a stalled disk.
     pub(super) paused_inputs: Vec<E>,
     pub(super) disk_writes_started: u32,
+    /// The event that started the latest disk write.
+    pub(super) disk_write_started_by: u32,
 }
 
 impl<E> SimulatedHost<E> {
@@ -59,6 +63,7 @@ impl<E> SimulatedHost<E> {
             active_agent_pauses: 0,
             paused_inputs: Vec::new(),
             disk_writes_started: 0,
+            disk_write_started_by: 0,
         }
     }
 

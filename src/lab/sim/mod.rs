@@ -2,6 +2,7 @@
 //! the timeline that records a run.
 
 mod active_faults;
+mod cause;
 mod change;
 mod clients;
 mod clock;
@@ -36,9 +37,10 @@ mod world;
 mod writes;
 
 pub use active_faults::ActiveFaults;
+pub use cause::{InputKind, Link};
 pub use change::{PlannedReconfiguration, ReconfigurationMethod};
 pub use clients::TimedOutAttempt;
-pub use clients::{Client, ClientPlan, History, Operation, Pace, WorkloadKind};
+pub use clients::{Client, ClientPlan, History, Operation, Pace, RequestEvents, WorkloadKind};
 pub use clock::Clock;
 pub use costs::{EpochCost, epoch_cost};
 pub use delay::{DELAY_MAX, Delay};

@@ -29,6 +29,8 @@ pub(crate) struct Queue<E> {
     zero_delay_keys: VecDeque<EventKey>,
     /// The time of the last event that was removed.
     now: Time,
+    /// Whether the last event that was removed had been scheduled with `push_ahead`.
+    pub(super) was_ahead: bool,
     slab: Vec<E>,
     free_slots: Vec<u32>,
     /// The tie-breaking sequence number of the next event that is scheduled with `push`.
@@ -50,6 +52,7 @@ impl<E: Copy> Queue<E> {
             heap: BinaryHeap::new(),
             zero_delay_keys: VecDeque::new(),
             now: Time(0),
+            was_ahead: false,
             slab: Vec::new(),
             free_slots: Vec::new(),
             next_seq: FIRST_ORDINARY_SEQ,
@@ -133,7 +136,7 @@ impl<E: Copy> Queue<E> {
         } else {
             self.heap.pop();
         }
-        self.now = time_of(key);
+        (self.now, self.was_ahead) = (time_of(key), ((key >> 32) as u32) < FIRST_RANKED_SEQ);
         self.free_slots.push(slot_of(key));
         Some(slot_of(key))
     }

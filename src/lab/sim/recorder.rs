@@ -1,6 +1,7 @@
 //! Records a run's trace and client history, and notifies its observer.
 
-use super::clients::History;
+use super::cause::Link;
+use super::clients::{History, RequestEvents};
 use super::network::Envelope;
 use super::observe::{Nodes, ObservedClientEvent, Observer};
 use super::record::{Record, RecordDetail};
@@ -86,6 +87,13 @@ impl Recorder {
 
     pub(super) fn push(&mut self, record: Record) -> u32 {
         self.trace.as_mut().map_or(0, |trace| trace.push(record))
+    }
+
+    #[inline]
+    pub(super) fn record_link(&mut self, link: Link) {
+        if let Some(trace) = &mut self.trace {
+            trace.links.push(link);
+        }
     }
 
     /// Records that a message with a payload of `bulk` bytes is sent. Returns the index of the record.
@@ -182,13 +190,15 @@ impl Recorder {
 
     /// Records that a client makes a request for the first time.
     pub(super) fn record_invocation(&mut self, at: Time, command: Command, node: NodeId) {
-        let place = self.history.called(at, command, node);
+        let (place, event) = (self.history.called(at, command, node), self.current_event);
+        self.history.events[place as usize] = RequestEvents { call: event, last_attempt: event, reply: None };
         self.notify_client_event(at, place);
     }
 
     /// Records that a client gets an answer.
     pub(super) fn record_response(&mut self, at: Time, request: RequestId, node: NodeId, outcome: Outcome) {
         if let Some(place) = self.history.returned(at, request, node, outcome) {
+            self.history.events[place as usize].reply = Some(self.current_event);
             self.notify_client_event(at, place);
         }
     }

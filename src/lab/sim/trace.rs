@@ -8,6 +8,7 @@
 //! 1216.400 S3 ⇨ leader 3
 //! ```
 
+use super::cause::Link;
 use super::legacy_numbers::LegacyMessageNumberIndex;
 use super::message_name::MessageName;
 use super::record::{Record, RecordDetail, RecordKind, TimerNoEffectReason};
@@ -35,6 +36,8 @@ pub struct Trace {
     /// For each event, the index of its first record.
     event_start_indices: Vec<u32>,
     block_summaries: Vec<RecordBlockSummary>,
+    /// The links that no record holds, in the order of their events.
+    pub(super) links: Vec<Link>,
     pub(super) legacy_number_index: LegacyMessageNumberIndex,
     digest: u64,
     payload_bytes: u64,

@@ -385,6 +385,9 @@ impl<P: Protocol> World<P> {
             self.core.hosts[node.index()].paused_inputs.push(event);
             return;
         }
+        if let Some(recorder) = recorder.as_deref_mut() {
+            self.core.record_cause(&event, recorder);
+        }
         match event {
             SimEvent::MessageArrives { slot } => self.deliver_message(slot, recorder),
             SimEvent::MessageLost { slot } => {
@@ -396,7 +399,7 @@ impl<P: Protocol> World<P> {
             SimEvent::Fault { index, is_start } => self.start_or_end_fault(index, is_start, recorder),
             SimEvent::IssueRequest { client } => self.core.issue_request(client, recorder),
             SimEvent::ClientTimeout { client } => self.core.on_client_timeout(client, recorder),
-            SimEvent::Request { id, op, node, hop } => {
+            SimEvent::Request { id, op, node, hop, .. } => {
                 let cut = self.core.is_client_link_cut(id, node, true, hop);
                 if self.health(node) == Health::Up && !cut {
                     self.deliver_request(node, id, op, recorder);
@@ -405,7 +408,7 @@ impl<P: Protocol> World<P> {
                     recorder.push(Record::new(self.core.now, node, lost));
                 }
             }
-            SimEvent::Response { id, outcome, node, message_number, hop } => {
+            SimEvent::Response { id, outcome, node, message_number, hop, .. } => {
                 let context = self.core.in_flight_contexts.remove(&message_number);
                 if self.core.is_client_link_cut(id, node, false, hop) {
                     if let Some(recorder) = recorder {

@@ -20,6 +20,7 @@ impl<P: Protocol> World<P> {
         mut recorder: Option<&mut Recorder>,
     ) {
         self.core.active_faults.set_active(&self.core.faults, which, opens);
+        self.core.latest_fault = which;
         if let Some(recorder) = recorder.as_deref_mut() {
             let fault = RecordDetail::Fault { which: which.into(), opens };
             recorder.push(Record::new(self.core.now, NodeId(0), fault));
@@ -194,11 +195,13 @@ impl<P: Protocol> World<P> {
         }
         // A disk without latency also writes the data that no message is waiting for.
         let starts_write = core.plan.disk.is_none() && !writes.is_writing() && writes.sync();
+        let host = &mut core.hosts[node.index()];
+        if starts_write {
+            host.disk_write_started_by = core.event_count;
+        }
         if core.overdue_writes.remove(node) || starts_write {
-            core.queue.push(
-                core.now,
-                SimEvent::DiskWriteDone { node, incarnation: core.hosts[node.index()].incarnation },
-            );
+            let (incarnation, held_by) = (host.incarnation, Some(core.latest_fault));
+            core.queue.push(core.now, SimEvent::DiskWriteDone { node, incarnation, held_by });
         }
     }
 

@@ -55,6 +55,12 @@ impl<'a> LatestRunState<'a> {
             + 2 * self.recorder.trace.as_ref().map_or(0, |trace| size_of_val(trace.records()))
     }
 
+    /// Makes the rest of the run draw its random numbers from another seed. The run can no longer be replayed, so
+    /// do not seek in it afterwards.
+    pub fn reseed(&mut self, seed: u64) {
+        Arc::make_mut(&mut self.world.core().plan).seed = seed;
+    }
+
     /// Returns the time of the last event.
     pub(crate) fn now(&mut self) -> Time {
         self.world.core().now
