@@ -13,6 +13,7 @@ pub mod class;
 pub mod cli;
 pub mod compare;
 pub mod course;
+pub mod critical_path;
 mod diagnosis;
 pub mod draw;
 pub mod explain;

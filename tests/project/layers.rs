@@ -37,6 +37,7 @@ const LAYERS: &[(&str, &[&str])] = &[
             "wording",
         ],
     ),
+    ("critical_path", &["model", "sim", "verdict", "wording", "scenario"]),
     ("survive", &["model", "quorum", "sim", "verdict", "catalogue", "scenario"]),
     ("lookup", &["model", "catalogue", "scenario", "survive"]),
     ("history", &["model", "sim", "check", "verdict", "catalogue", "scenario"]),
@@ -68,6 +69,7 @@ const LAYERS: &[(&str, &[&str])] = &[
     (
         "tell",
         &[
+            "critical_path",
             "model",
             "sim",
             "check",
@@ -103,6 +105,7 @@ const LAYERS: &[(&str, &[&str])] = &[
     (
         "ask",
         &[
+            "critical_path",
             "model",
             "quorum",
             "sim",
@@ -126,6 +129,7 @@ const LAYERS: &[(&str, &[&str])] = &[
     (
         "session",
         &[
+            "critical_path",
             "model",
             "quorum",
             "sim",
@@ -145,6 +149,7 @@ const LAYERS: &[(&str, &[&str])] = &[
     (
         "page",
         &[
+            "critical_path",
             "status",
             "cause",
             "rounds",
@@ -179,6 +184,7 @@ const LAYERS: &[(&str, &[&str])] = &[
     (
         "cli",
         &[
+            "critical_path",
             "session",
             "lookup",
             "figure",

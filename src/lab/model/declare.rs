@@ -279,11 +279,22 @@ macro_rules! first {
 
 /// Declares a protocol's timers and the labels of their countdown arcs in the diagram. A hidden timer has no arc
 /// and cannot be fired manually. The line after `else` includes the timers of an embedded protocol.
+///
+/// `by` names the setting that determines the timer, and `polls` declares a [deadline](super::PolledDeadline) that
+/// the timer checks. The time bar shows both.
+///
+/// ```ignore
+/// Heartbeat "heartbeat timer" Hidden by "heartbeat" polls "Suspect" as "failure detection" by "suspect",
+/// // zh.txt: timer.Heartbeat = 心跳定时器, deadline.Heartbeat = 故障检测
+/// ```
 #[macro_export]
 macro_rules! timers {
     (
         $(#[$doc:meta])* $vis:vis enum $name:ident {
-            $( $(#[$says:meta])+ $timer:ident $label:literal $arc:ident ),+ $(,)?
+            $(
+                $(#[$says:meta])+ $timer:ident $label:literal $arc:ident $(by $($setting:literal)|+)?
+                $(polls $($rule:literal)|+ as $wait:literal by $deadline:literal)?
+            ),+ $(,)?
         }
         $( else $(#[$inside:meta])+ $inner:ident($kind:ty); )?
     ) => {
@@ -297,6 +308,12 @@ macro_rules! timers {
                 name: stringify!($timer),
                 label: text!(concat!("timer.", stringify!($timer)), $label),
                 shown: matches!($crate::model::declare::TimerVisibility::$arc, $crate::model::declare::TimerVisibility::Shown),
+                settings: &[$($($setting),+)?],
+                polls: $crate::model::declare::first!($(Some($crate::model::PolledDeadline {
+                    rules: &[$($rule),+],
+                    label: text!(concat!("deadline.", stringify!($timer)), $wait),
+                    setting: $deadline,
+                }),)? None),
             } ),+];
         }
 

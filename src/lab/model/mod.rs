@@ -83,7 +83,7 @@ pub use settings::{
 pub use signed::{ForkEvidence, SignedVote, VoteLock};
 pub use spec::{
     Byzantine, COPIES, Citation, EpochSpec, FOLLOW_TIMER_NAME, Flaw, MessageSpec, MessageTone,
-    OverlapRequirement, PROMOTE_TIMER_NAME, PhaseSpec, RoleSpec, Spec, TimerSpec,
+    OverlapRequirement, PROMOTE_TIMER_NAME, PhaseSpec, PolledDeadline, RoleSpec, Spec, TimerSpec,
 };
 pub use time::{LocalTime, Span, SpanRange, Time};
 pub use topology::{DEFAULT_PRIORITY, Latency, Site, Topology, TopologySupport};

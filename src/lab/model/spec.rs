@@ -280,6 +280,21 @@ pub struct TimerSpec {
     pub label: Text,
     /// Whether the timer is drawn as an arc around the node and can be fired manually.
     pub shown: bool,
+    /// The ID of the setting that determines the timer's length. A timer that protocols share lists the ID in each.
+    pub settings: &'static [&'static str],
+    /// The longer deadline that the node checks each time that the timer fires, if any.
+    pub polls: Option<PolledDeadline>,
+}
+
+/// A deadline that has no timer of its own, because a node checks it periodically.
+#[derive(Clone, Copy, Debug)]
+pub struct PolledDeadline {
+    /// The names of the protocol rules whose last firing ends the wait.
+    pub rules: &'static [&'static str],
+    /// The name of the wait, as shown to users.
+    pub label: Text,
+    /// The ID of the setting that determines the deadline.
+    pub setting: &'static str,
 }
 
 /// A classic protocol bug that users can enable deliberately.

@@ -16,6 +16,10 @@ pub enum OutageCause {
     Electing,
     /// Several proposers keep preempting each other.
     CompetingProposers,
+    /// The validators wait for a proposal from this node, or abandon its round.
+    NoProposal(NodeId),
+    /// This node holds the lock, but has stopped or is cut off.
+    LockHeld(NodeId),
     /// Transactions need this coordinator, which is unreachable.
     BlockedOnCoordinator(NodeId),
     /// Writes need confirmation by some of these nodes, which are unreachable or not connected.
@@ -59,6 +63,8 @@ impl OutageCause {
             Self::NoLeader => "no-leader",
             Self::Electing => "electing",
             Self::CompetingProposers => "competing-proposers",
+            Self::NoProposal(_) => "no-proposal",
+            Self::LockHeld(_) => "lock-held",
             Self::BlockedOnCoordinator(_) => "blocked-on-coordinator",
             Self::WaitingForReplica(_) => "waiting-for-replica",
             Self::TooFewInSync { .. } => "too-few-in-sync-replicas",
@@ -85,12 +91,18 @@ pub struct WritePath {
     /// The transaction coordinator that the node must reach. The coordinator must then reach all the other required
     /// nodes.
     pub coordinator: Option<NodeId>,
+    /// The node whose proposal this node needs before it can vote.
+    pub proposer: Option<NodeId>,
     /// The transaction's participants, all of which must be reachable.
     pub participants: NodeSet,
     /// Whether a write waits for the node's own disk, even if the other nodes form a quorum.
     pub needs_own_disk: bool,
     /// The node's replicas, and how many of them it must reach.
     pub required_replicas: (NodeSet, u8),
+    /// Whether the node acknowledges the writes of other nodes that reach it.
+    pub is_replicating: bool,
+    /// Whether a failed leader or coordinator is only replaced once a write waits for it.
+    pub fails_over_on_demand: bool,
     /// The nodes through which clients send their requests, if any. At least one must be reachable.
     pub client_nodes: NodeSet,
     /// The controllers that appoint a leader, and how many of them the node must reach to be appointed.
@@ -111,9 +123,12 @@ impl WritePath {
         quorum_phase_mask: 0,
         voters: NodeSet::from_bits(u128::MAX),
         coordinator: None,
+        proposer: None,
         participants: NodeSet::EMPTY,
         needs_own_disk: false,
         required_replicas: (NodeSet::EMPTY, 0),
+        is_replicating: true,
+        fails_over_on_demand: false,
         client_nodes: NodeSet::EMPTY,
         required_controllers: (NodeSet::EMPTY, 0),
         blocked_by: None,

@@ -219,10 +219,8 @@ fn format_metric_cells(
     let (entry, plan) = (scenario.entry, scenario.plan());
     let number = |n: u32| format_count(n.into());
     let bad = |n: u32| (number(n), if n > 0 { "bad" } else { "" });
-    let latency = match (figures.median_us, figures.p95_us) {
-        (Some(median), Some(p95)) => format!("{} ({})", words::format_span(median), words::format_span(p95)),
-        _ => "–".to_owned(),
-    };
+    let latencies = figures.format_latencies(words::format_span);
+    let latency = latencies.map_or_else(|| "–".to_owned(), |[median, p95]| format!("{median} ({p95})"));
     let rounds =
         figures.in_a_row.map_or_else(|| "–".to_owned(), |row| words::format_number(f64::from(row) / 2.0, 1));
     let broken: Vec<&PropertySpec> = entry

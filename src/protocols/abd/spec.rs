@@ -66,7 +66,7 @@ timers! {
     /// Its timers.
     pub enum Timer {
         /// Resends requests to the replicas that have not replied.
-        Resend "resend" Shown,
+        Resend "retry timer" Shown by "resend",
     }
 }
 

@@ -55,7 +55,7 @@ timers! {
     /// Its timers.
     pub enum Timer {
         /// The round is over.
-        Round "end of round" Shown,
+        Round "round timer" Shown by "round",
     }
 }
 

@@ -59,7 +59,7 @@ timers! {
     /// Its timers.
     pub enum Timer {
         /// The proposer times out waiting for a quorum, or its backoff delay ends.
-        Retry "retry" Shown,
+        Retry "retry timer" Shown by "retry",
     }
 }
 

@@ -229,6 +229,7 @@ impl Node {
             is_server: config.managers.contains(self.shared.me),
             coordinator: Some(self.manager.leader()),
             participants: owner.map_or(config.managers, NodeSet::only),
+            fails_over_on_demand: config.kind != CommitProtocolKind::TwoPhase,
             may_vote_no: !config.managers_voting_no.is_empty(),
             ..if config.kind == CommitProtocolKind::Paxos { WritePath::QUORUM } else { WritePath::STANDALONE }
         }

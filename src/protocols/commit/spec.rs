@@ -158,9 +158,9 @@ timers! {
     /// Its timers.
     pub enum Timer {
         /// The coordinator times out, or an acceptor checks whether to take over as leader.
-        Retry "stop waiting" Shown,
+        Retry "coordinator timeout" Shown by "retry",
         /// A participant in doubt asks for the outcome.
-        Doubt "still in doubt" Shown,
+        Doubt "in-doubt timeout" Shown by "doubt",
     }
 }
 

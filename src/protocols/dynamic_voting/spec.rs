@@ -56,7 +56,7 @@ timers! {
     /// Its timers.
     pub enum Timer {
         /// A node sends heartbeats, checks for unresponsive peers and resends unanswered messages.
-        Heartbeat "heartbeat" Hidden,
+        Heartbeat "heartbeat timer" Hidden by "heartbeat" polls "Suspect" as "failure detection" by "suspect",
     }
 }
 

@@ -87,9 +87,10 @@ timers! {
     /// The timers of a server.
     pub enum Timer {
         /// A replica has not heard from its primary for a while.
-        Fetch "fetch" Hidden,
+        Fetch "fetch timer" Hidden,
         /// A write has timed out waiting for replication.
-        Expire "wait timer" Shown,
+        Expire "wait timer" Shown
+            by "rpl_semi_sync_source_timeout" | "wait-timeout" | "delivery.timeout.ms" | "cancel-after",
     }
 }
 

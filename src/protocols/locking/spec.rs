@@ -19,13 +19,13 @@ timers! {
     /// A client's timers.
     pub enum Timer {
         /// The client retries because a request timed out or the lock was already held.
-        Retry "retry" Hidden,
+        Retry "retry timer" Hidden by "retry" polls "FindHeld" | "CountHeld" as "wait for the lock" by "lease",
         /// The client has finished its work in the critical section.
-        Work "work" Shown,
+        Work "critical section" Shown by "work",
         /// The lease has expired according to the client's own clock.
-        Lease "lease" Shown,
+        Lease "lease" Shown by "lease",
         /// The lease is due for renewal.
-        KeepAlive "keep-alive" Hidden,
+        KeepAlive "keep-alive timer" Hidden by "lease",
     }
 }
 

@@ -71,9 +71,9 @@ timers! {
     /// Its timers.
     pub enum Timer {
         /// A follower times out waiting for a leader, or a candidate times out waiting for promises.
-        Election "election timeout" Shown,
+        Election "election timeout" Shown by "election",
         /// A leader sends heartbeats.
-        Heartbeat "heartbeat" Hidden,
+        Heartbeat "heartbeat timer" Hidden by "heartbeat",
     }
 }
 

@@ -57,9 +57,9 @@ timers! {
     /// Its timers.
     pub enum Timer {
         /// The proposer times out waiting for a quorum, or its backoff delay ends.
-        Retry "retry" Shown,
+        Retry "retry timer" Shown by "retry",
         /// The learner asks for the accepted proposals.
-        Learn "query acceptors" Hidden,
+        Learn "query timer" Hidden by "learn",
     }
 }
 

@@ -74,8 +74,8 @@ use crate::byzantine::{ClientService, VoteStore, more_than_a_third};
 use crate::model::declare::fields;
 use crate::model::picture::{Card, Layout};
 use crate::model::{
-    self, Command, Index, Input, Inspection, InspectorField, LocalTime, NodeId, NodeSet, Protocol, Setup,
-    Spec, Weight,
+    self, Command, Index, Input, Inspection, InspectorField, Key, LocalTime, NodeId, NodeSet, Protocol,
+    Setup, Spec, Weight, WritePath,
 };
 use crate::quorum::Rule;
 use catch_up::Checkpoints;
@@ -187,6 +187,11 @@ impl Protocol for Pbft {
 
     fn is_overgrown(&self) -> bool {
         self.votes.exceeds_size_limit() || self.service.exceeds_size_limit()
+    }
+
+    fn write_path(&self, _config: &Config, _me: NodeId, _key: Key, _now: LocalTime) -> WritePath {
+        // The view timer only runs while a request is waiting.
+        WritePath { fails_over_on_demand: true, ..WritePath::QUORUM }
     }
 
     fn inspect(&self) -> Inspection<'_> {

@@ -76,9 +76,9 @@ timers! {
     /// Its timers.
     pub enum Timer {
         /// A request or a view change has timed out.
-        View "view" Shown,
+        View "view timeout" Shown by "timeout",
         /// Execution has stalled, so the replica broadcasts its status.
-        Status "status" Hidden,
+        Status "status timer" Hidden by "status",
     }
 }
 

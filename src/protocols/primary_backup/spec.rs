@@ -61,9 +61,9 @@ timers! {
     /// Its timers.
     pub enum Timer {
         /// A backup has timed out waiting for the primary.
-        Failover "failover timeout" Shown,
+        Failover "failover timeout" Shown by "failover",
         /// The primary resends unacknowledged entries.
-        Heartbeat "heartbeat" Hidden,
+        Heartbeat "heartbeat timer" Hidden by "heartbeat",
     }
 }
 

@@ -79,6 +79,8 @@ impl Protocol for Raft {
     fn write_path(&self, config: &Config, _me: NodeId, _key: Key, _now: LocalTime) -> WritePath {
         WritePath {
             needs_own_disk: config.set.stalled_leader != StalledLeader::Continues,
+            // Heartbeats only stop once they queue behind a write.
+            fails_over_on_demand: config.set.stalled_leader == StalledLeader::Replaced,
             ..WritePath::QUORUM
         }
     }

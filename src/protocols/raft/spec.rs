@@ -73,14 +73,14 @@ timers! {
     /// Its timers.
     pub enum Timer {
         /// A follower or candidate times out waiting for a leader.
-        Election "election timeout" Shown,
+        Election "election timeout" Shown by "election",
         /// A leader sends heartbeats.
-        Heartbeat "heartbeat" Hidden,
+        Heartbeat "heartbeat timer" Hidden by "heartbeat",
         /// The minimum election timeout has passed since the last message from the leader (PreVote,
         /// CheckQuorum).
-        Contact "leader contact" Hidden,
+        Contact "leader contact" Hidden by "election",
         /// A leader checks whether it still hears from a quorum (CheckQuorum).
-        Quorum "quorum check" Hidden,
+        Quorum "quorum check" Hidden by "election",
         /// Starts a leadership transfer when fired manually. If it expires during a transfer, the transfer is
         /// aborted.
         Transfer "leadership transfer" Hidden,

@@ -81,9 +81,9 @@ timers! {
     /// A node's timers.
     pub enum Timer {
         /// The coordinator times out waiting for votes.
-        Retry "no vote yet" Shown,
+        Retry "retry timer" Shown by "retry",
         /// A prepared shard times out waiting for the outcome.
-        Doubt "still in doubt" Shown,
+        Doubt "in-doubt timeout" Shown by "doubt",
     }
     else
     /// A timer of the Raft server.

@@ -75,8 +75,8 @@ use crate::byzantine::{ClientService, VoteStore, VoteWithSigners, more_than_a_th
 use crate::model::declare::fields;
 use crate::model::picture::{Card, Layout};
 use crate::model::{
-    self, Arg, Command, Index, Input, Inspection, InspectorField, LocalTime, NodeId, NodeSet, Protocol,
-    Setup, SignedVote, Spec, VoteLock, Weight,
+    self, Arg, Command, Index, Input, Inspection, InspectorField, Key, LocalTime, NodeId, NodeSet,
+    OutageCause, Protocol, Setup, SignedVote, Spec, VoteLock, Weight, WritePath,
 };
 use crate::quorum::Rule;
 use messages::Message;
@@ -203,6 +203,19 @@ impl Protocol for Tendermint {
 
     fn is_overgrown(&self) -> bool {
         self.votes.exceeds_size_limit() || self.service.exceeds_size_limit()
+    }
+
+    fn write_path(&self, config: &Config, _me: NodeId, _key: Key, _now: LocalTime) -> WritePath {
+        let (height, round) = (self.height(), self.round);
+        let proposer = self.proposer(config, round);
+        let mut own_votes = self.disk.signed_votes.iter();
+        match own_votes.rfind(|vote| vote.step() == (height, round, PREVOTE as u8)) {
+            None => WritePath { proposer: Some(proposer), ..WritePath::QUORUM },
+            Some(prevote) => WritePath {
+                blocked_by: prevote.command.is_none().then_some(OutageCause::NoProposal(proposer)),
+                ..WritePath::QUORUM
+            },
+        }
     }
 
     fn inspect(&self) -> Inspection<'_> {

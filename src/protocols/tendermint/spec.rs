@@ -66,15 +66,15 @@ timers! {
     /// Its timers.
     pub enum Timer {
         /// No proposal arrived in time.
-        Propose "proposal" Shown,
+        Propose "proposal timeout" Shown by "propose",
         /// A quorum has prevoted, but not for the same block.
-        Prevote "prevotes" Shown,
+        Prevote "prevote timeout" Shown by "vote",
         /// A quorum has precommitted, but not for the same block.
-        Precommit "precommits" Shown,
+        Precommit "precommit timeout" Shown by "vote",
         /// No request arrived in time.
-        Idle "empty block" Hidden,
+        Idle "empty block timer" Hidden by "idle",
         /// The height is still undecided, so the validator gossips the votes that it has collected.
-        Gossip "gossip" Hidden,
+        Gossip "gossip timer" Hidden by "gossip",
     }
 }
 

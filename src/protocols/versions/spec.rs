@@ -65,11 +65,11 @@ timers! {
     /// Its timers.
     pub enum Timer {
         /// Resends requests to unresponsive replicas or to their fallbacks.
-        Retry "retry" Hidden,
+        Retry "retry timer" Hidden by "retry",
         /// Compares versions with another replica.
-        Compare "anti-entropy" Shown,
+        Compare "anti-entropy" Shown by "compare",
         /// Attempts a hinted handoff.
-        HandOff "handoff" Shown,
+        HandOff "handoff" Shown by "compare",
     }
 }
 

@@ -63,9 +63,9 @@ timers! {
     /// Its timers.
     pub enum Timer {
         /// The coordinator resends its vote requests.
-        Retry "retry" Shown,
+        Retry "retry timer" Shown by "retry",
         /// A voter in doubt asks the other nodes for the outcome.
-        Doubt "ask peers" Shown,
+        Doubt "in-doubt timeout" Shown by "doubt",
     }
 }
 

@@ -82,13 +82,13 @@ timers! {
     /// Its timers.
     pub enum Timer {
         /// A server that is looking for a leader resends its vote.
-        Notify "vote resend timer" Hidden,
+        Notify "vote resend timer" Hidden by "notify",
         /// A server that has seen a quorum of votes stops waiting for a better candidate.
-        Settle "election wait timer" Hidden,
+        Settle "election wait timer" Hidden by "settle",
         /// A follower has not heard from its leader, or a leader checks whether it hears from a quorum.
-        Contact "contact timeout" Shown,
+        Contact "contact timeout" Shown by "timeout",
         /// A leader pings its followers, or a follower retries its connection request.
-        Tick "tick" Hidden,
+        Tick "tick" Hidden by "tick",
     }
 }
 

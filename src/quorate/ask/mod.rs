@@ -26,6 +26,8 @@ pub(crate) mod render;
 #[cfg(feature = "cli")]
 pub(crate) mod rounds;
 pub(crate) mod sweep;
+#[cfg(feature = "cli")]
+pub(crate) mod time;
 
 pub use export::{Export, TraceFormat};
 pub use find::find;

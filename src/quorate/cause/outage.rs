@@ -54,6 +54,8 @@ impl RunExplainer<'_> {
             ),
             cause @ (OutageCause::NoServer
             | OutageCause::CompetingProposers
+            | OutageCause::NoProposal(_)
+            | OutageCause::LockHeld(_)
             | OutageCause::BlockedOnCoordinator(_)
             | OutageCause::WaitingForReplica(_)
             | OutageCause::TooFewInSync { .. }

@@ -132,10 +132,8 @@ fn format_ms(us: u64) -> String {
 fn format_row((id, figures, outcome): (&str, &RunMetrics, RunOutcome)) -> Vec<String> {
     let outage = figures.outages.iter().map(|outage| outage.until - outage.from).fold(0.0, f64::max);
     let none = || "-".to_owned();
-    let latency = match (figures.median_us, figures.p95_us) {
-        (Some(median), Some(p95)) => format!("{} / {} ms", format_ms(median), format_ms(p95)),
-        _ => none(),
-    };
+    let latency =
+        figures.format_latencies(format_ms).map_or_else(none, |[median, p95]| format!("{median} / {p95} ms"));
     let broken = if figures.violations.is_empty() { "" } else { " !" };
     vec![
         format!("{id}{broken}"),

@@ -51,9 +51,11 @@ pub use serve::serve_files;
 pub use terminal::parse_arguments;
 
 use crate::ask::{self, Export, TraceFormat};
+use crate::critical_path::TimedRun;
 use crate::model::{Lang, Span, Time, Violation, said};
 use crate::scenario::{self, DURATION_MAX, DURATION_MIN, InputError};
 use crate::verdict::Judgement;
+use crate::verdict::RunSummary;
 use clap::builder::{PossibleValuesParser, TypedValueParser};
 use clap::{ArgMatches, CommandFactory, FromArgMatches, Parser, Subcommand, ValueEnum};
 use std::fmt;
@@ -120,7 +122,8 @@ enum Command {
         /// A scenario file or a recording, `-` for standard input, the name of a gallery scenario, or a link.
         scenario: String,
         /// The trace format: plain text, one JSON object per event, a CSV table, a log with vector clocks
-        /// for ShiViz, or one JSON object per round with each voter's answer and the result.
+        /// for ShiViz, one JSON object per round with each voter's answer and the result, or one JSON object per
+        /// write and outage with the parts that its time went to.
         #[arg(long, value_enum, default_value = "text")]
         format: Format,
         /// Print each event as a JSON object. Short for `--format json`.
@@ -276,6 +279,7 @@ enum Format {
     #[value(name = "shiviz")]
     ShiViz,
     Rounds,
+    Time,
 }
 
 impl Format {
@@ -286,7 +290,7 @@ impl Format {
             Self::Json => Some(TraceFormat::Json),
             Self::Csv => Some(TraceFormat::Csv),
             Self::ShiViz => Some(TraceFormat::ShiViz),
-            Self::Rounds => None,
+            Self::Rounds | Self::Time => None,
         }
     }
 }
@@ -477,6 +481,9 @@ fn run_and_print_trace(
     if seed.is_some() {
         source::require_simulated("--seed", &scenario, lang)?;
     }
+    if let Some(Format::Time) = format {
+        source::require_simulated("--format time", &scenario, lang)?;
+    }
     scenario.seed = seed.unwrap_or(scenario.seed);
     if let Some(until) = until {
         scenario.duration = checked_span("--until", until, DURATION_MIN..=DURATION_MAX, lang)?;
@@ -493,6 +500,11 @@ fn run_and_print_trace(
             out.write_all(piece.as_bytes())?;
             piece.clear();
         }
+    } else if let Some(Format::Time) = format {
+        let summary = RunSummary::of(&*run.cluster);
+        let timed = TimedRun::new(&scenario, &*run.cluster, &summary);
+        let lines = timed.into_iter().flat_map(|timed| ask::time::json_lines(&scenario, timed, lang));
+        lines.take_while(|_| !terminal::is_stdout_closed()).try_for_each(|line| writeln!(out, "{line}"))?;
     } else if format.is_some() {
         ask::rounds::json_lines(&*run.cluster).try_for_each(|line| writeln!(out, "{line}"))?;
     } else {

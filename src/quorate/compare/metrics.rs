@@ -1,9 +1,8 @@
 //! The metrics of a run, measured in the same way for every protocol.
 
-use super::chain;
 use super::request_outcomes::RequestOutcomes;
-use crate::model::{Outcome, Spec, Time};
-use crate::sim::{ClientPlan, Operation, RecordKind, SimulatedRun};
+use crate::model::{Outcome, RequestId, Spec, Time};
+use crate::sim::{InputKind, Link, RecordKind, SimulatedRun};
 use crate::verdict::{RequestStatus, RunSummary};
 use serde::{Deserialize, Serialize};
 
@@ -42,11 +41,11 @@ pub struct RunMetrics {
     pub bytes: u64,
     /// Median number of sequential messages between a write's arrival and its reply. One round trip counts as 2.
     pub in_a_row: Option<u32>,
-    /// Median latency of successful writes, in µs.
+    /// Median latency of writes, in µs. A write that never got a reply counts with its wait until the end of the run.
     pub median_us: Option<u64>,
-    /// 95th percentile latency of successful writes, in µs.
+    /// 95th percentile latency of the same writes, in µs.
     pub p95_us: Option<u64>,
-    /// Total time, in µs, during which at least one request that timed out was pending.
+    /// Total time, in µs, during which at least one shard has an outage.
     pub unavailable_us: u64,
     /// The names of the violated properties, in order of their first violation.
     pub violations: Vec<String>,
@@ -62,6 +61,9 @@ pub struct RunMetrics {
     /// Number of requests with at least one attempt that timed out.
     #[serde(default)]
     pub timed_out: usize,
+    /// The shortest wait of a write that never got a reply, in µs. Percentiles from this value up are lower bounds.
+    #[serde(default)]
+    pub unanswered_us: Option<u64>,
 }
 
 /// An outage in [`RunMetrics`].
@@ -104,21 +106,29 @@ impl RunMetrics {
         (metrics.answered, metrics.refused, metrics.stale) = (all.answered, all.refused, all.stale);
         metrics.lost = outcomes.knows_lost.then_some(all.lost);
         metrics.open = operations.iter().filter(|one| one.returned.is_none()).count() as u32;
-        metrics.unavailable_us = unavailable_time_us(run, operations);
         let summary = RunSummary::of(run);
+        metrics.unavailable_us = summary.downtime().0;
         let writes = || {
             let writes = summary.requests.iter().filter(|one| one.is_write()).map(|one| &one.operation);
             writes.filter(|one| matches!(one.returned, Some((.., Outcome::Done | Outcome::Granted(_)))))
         };
         let mut latencies: Vec<u64> =
             writes().filter_map(|one| one.returned.map(|(at, ..)| (at - one.called).0)).collect();
+        // A write that was sent just before the end may be as fast as any other.
+        let slowest = latencies.iter().copied().max().unwrap_or(0);
+        let unanswered = summary.requests.iter().filter(|one| one.is_write()).filter_map(|one| {
+            let wait = (summary.end - one.operation.called).0;
+            let is_late = one.first_timeout_at.is_some() || wait > slowest;
+            (is_late && matches!(one.outcome, RequestStatus::Open | RequestStatus::TimedOut)).then_some(wait)
+        });
+        metrics.unanswered_us = unanswered.clone().min();
+        latencies.extend(unanswered);
         latencies.sort_unstable();
         metrics.median_us = percentile(&latencies, 50);
         metrics.p95_us = percentile(&latencies, 95);
         let mut chain_lengths: Vec<u64> = writes()
             .take(TRACED_REPLIES_MAX)
-            .filter_map(|one| chain::count_sequential_messages(run, one))
-            .map(u64::from)
+            .filter_map(|one| count_sequential_messages(run, one.command.request))
             .collect();
         chain_lengths.sort_unstable();
         metrics.in_a_row = percentile(&chain_lengths, 50).map(|row| row as u32);
@@ -140,6 +150,13 @@ impl RunMetrics {
         metrics.timed_out = summary.requests.iter().filter(|one| one.first_timeout_at.is_some()).count();
         metrics
     }
+
+    /// Formats the median and the 95th percentile of the write latency, and marks a lower bound with `≥`.
+    #[must_use]
+    pub fn format_latencies(&self, format_us: impl Fn(u64) -> String) -> Option<[String; 2]> {
+        let sign = |us| if self.unanswered_us.is_some_and(|wait| wait <= us) { "≥ " } else { "" };
+        Some([self.median_us?, self.p95_us?].map(|us| format!("{}{}", sign(us), format_us(us))))
+    }
 }
 
 /// Returns a percentile of a sorted list, or `None` if the list is empty.
@@ -148,26 +165,14 @@ fn percentile(sorted: &[u64], percent: usize) -> Option<u64> {
     sorted.get(place).copied()
 }
 
-/// Returns the total time, in µs, during which at least one request that timed out was pending.
-fn unavailable_time_us(run: &dyn SimulatedRun, operations: &[Operation]) -> u64 {
-    let (plan, end) = (run.plan(), run.computed());
-    let long = |one: &&Operation| {
-        let until = one.returned.map_or(end, |(at, ..)| at);
-        // A client gives up as soon as its timeout expires.
-        let gave_up = one.returned.is_some_and(|(.., outcome)| outcome == Outcome::Unknown);
-        let client = plan.clients.get(usize::from(one.command.request.client.0));
-        gave_up
-            || until - one.called > client.map_or_else(|| ClientPlan::default().retry, |client| client.retry)
+/// Returns the number of messages between different nodes that lead to a reply without a timer in between.
+fn count_sequential_messages(run: &dyn SimulatedRun, request: RequestId) -> Option<u64> {
+    let (trace, events) = (run.trace(), run.history().events(request)?);
+    let is_own = |link: &Link| {
+        link.cause > events.call
+            && matches!(link.input, InputKind::Reply | InputKind::Message | InputKind::DiskWrite)
     };
-    let (mut covered, mut sum) = (Time(0), 0);
-    // Operations are in the order of their calls, so overlapping waits are counted only once.
-    for one in operations.iter().filter(long) {
-        let until = one.returned.map_or(end, |(at, ..)| at);
-        let from = one.called.max(covered);
-        if until > from {
-            sum += (until - from).0;
-            covered = until;
-        }
-    }
-    sum
+    let arrivals =
+        trace.links(events.reply?).take_while(is_own).filter_map(|link| trace.event(link.event).first());
+    Some(arrivals.filter(|first| first.kind == RecordKind::Arrive && first.peer != first.node).count() as u64)
 }

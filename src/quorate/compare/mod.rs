@@ -9,7 +9,6 @@
 //! | what | where |
 //! |---|---|
 //! | outcomes of requests over time | [`RequestOutcomes`] |
-//! | messages in a row behind an answer | `chain` |
 //! | all figures of a run | [`RunMetrics`] |
 //!
 //! ```
@@ -22,7 +21,6 @@
 //! assert!(figures[0].answered > 0 && figures[0].violations.is_empty());
 //! ```
 
-mod chain;
 mod downtime;
 mod metrics;
 mod request_outcomes;

@@ -1,12 +1,9 @@
-//! Builds the causal chain behind the latest step of a run. The chain leads from each step to the step that sent
-//! its triggering message, and ends at a timer, a client request or a fault.
-//!
-//! The trace links each message arrival to its send. Two other links are inferred: from a completed disk write to
-//! the step that started it, and from a timeout to the leader's crash.
+//! Lists the steps that led to the latest step of a run. The list follows the trace's links back to a timer, a client
+//! request or a fault. If that happens during an outage, the step that began the outage comes last.
 
-use super::role_before;
 use crate::model::{Lang, NoticeLevel, said};
-use crate::sim::{Record, RecordDetail, RecordFilter, RecordKind, SimulatedRun, Trace};
+use crate::sim::{InputKind, Record, RecordDetail, RecordFilter, RecordKind, SimulatedRun};
+use crate::verdict::Outage;
 use crate::view::{self, names};
 
 /// The maximum number of events in a causal chain.
@@ -48,14 +45,31 @@ impl CausalStep {
 /// Returns the last non-routine step up to `event`, followed by its causes from latest to earliest. The list is
 /// empty if there is no such step yet.
 #[must_use]
-pub fn causes(run: &dyn SimulatedRun, event: u32) -> Vec<CausalStep> {
+pub fn causes(run: &dyn SimulatedRun, outages: &[Outage], event: u32) -> Vec<CausalStep> {
     let trace = run.trace();
     let filter = RecordFilter::of(&FAULT_RECORD_KINDS).and_rules(run.spec(), NoticeLevel::Step);
     let last =
         trace.last(0..trace.records_until(event), &filter, &mut |_, record| view::has_caption(record, run));
-    let events =
-        std::iter::successors(last.map(|last| trace.event_of(last)), |event| causing_event(run, *event));
-    let events = events.take(CHAIN_LENGTH_MAX).filter(|event| !is_self_vote(trace.event(*event)));
+    let Some(last) = last.map(|last| trace.event_of(last)) else { return Vec::new() };
+    let links =
+        trace.links(last).take_while(|link| matches!(link.input, InputKind::Message | InputKind::DiskWrite));
+    let mut events =
+        Vec::from_iter([last].into_iter().chain(links.map(|link| link.cause)).take(CHAIN_LENGTH_MAX));
+    let timer = events
+        .last()
+        .and_then(|first| trace.link(*first))
+        .filter(|link| matches!(link.input, InputKind::Timer(_)));
+    events.extend(timer.and_then(|timer| {
+        let is_during = |outage: &&Outage| {
+            outage.shard.contains(timer.node) && outage.end_event.is_none_or(|end| timer.event <= end)
+        };
+        outages
+            .iter()
+            .filter(is_during)
+            .map(|outage| outage.phases[0].from.1)
+            .find(|start| *start < timer.event)
+    }));
+    let events = events.into_iter().filter(|event| !is_self_vote(trace.event(*event)));
     events.filter_map(|event| step_for_event(run, event)).collect()
 }
 
@@ -79,63 +93,12 @@ fn step_for_event(run: &dyn SimulatedRun, event: u32) -> Option<CausalStep> {
         .map(|(_, record)| CausalStep { record })
 }
 
-/// Returns the earlier event that caused `event`, or `None` if the cause lies outside the protocol.
-fn causing_event(run: &dyn SimulatedRun, event: u32) -> Option<u32> {
-    let trace = run.trace();
-    let (records, start) = (trace.event(event), trace.records_until(event.checked_sub(1)?));
-    let first = records.first()?;
-    let changes_role = records.iter().any(|record| record.kind == RecordKind::Role);
-    let index = if first.kind == RecordKind::Written {
-        find_disk_write_origin(trace, records, start)
-    } else if first.kind == RecordKind::Timer && changes_role && is_leaderless_after_crash(trace, start) {
-        let group = run.inspect(first.node).group;
-        trace.last(0..start, &RecordFilter::of(&[RecordKind::Crash]), &mut |index, crash| {
-            is_leader_crash(trace, index) && (group.is_empty() || group.contains(crash.node))
-        })
-    } else {
-        first.sent()
-    };
-    index.map(|index| trace.event_of(index))
-}
-
-/// Finds the record of the step that started a disk write. `records`, which begin at index `start`, form the event
-/// that completes the write. If the write releases a reply to a request received since the previous write, returns
-/// that request. Otherwise, returns the last rule that the node applied.
-fn find_disk_write_origin(trace: &Trace, records: &[Record], start: usize) -> Option<usize> {
-    let node = records.first()?.node;
-    let last = |from: usize, kind: RecordKind, is_match: &dyn Fn(&Record) -> bool| {
-        trace.last(from..start, &RecordFilter::of(&[kind]).at(node), &mut |_, record| is_match(record))
-    };
-    let since = last(0, RecordKind::Written, &|_| true).unwrap_or(0);
-    let answer = records.iter().find(|record| record.kind == RecordKind::Send && record.peer != node);
-    let request =
-        answer.and_then(|answer| last(since, RecordKind::Arrive, &|arrival| arrival.peer == answer.peer));
-    request.or_else(|| last(0, RecordKind::Because, &|_| true))
-}
-
-/// Returns whether the trace record at the given index is the crash of a leader.
-fn is_leader_crash(trace: &Trace, index: usize) -> bool {
-    let record = &trace.records()[index];
-    record.kind == RecordKind::Crash && role_before(trace, record.node, index).is_some_and(Record::leads)
-}
-
-/// Returns whether a leader crashed before the given trace index, and no node has become leader since.
-fn is_leaderless_after_crash(trace: &Trace, index: usize) -> bool {
-    let crash = trace.last(0..index, &RecordFilter::of(&[RecordKind::Crash]), &mut |index, _| {
-        is_leader_crash(trace, index)
-    });
-    crash.is_some_and(|crash| {
-        trace
-            .first(crash..index, &RecordFilter::of(&[RecordKind::Role]), &mut |_, record| record.leads())
-            .is_none()
-    })
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
     use crate::scenario::{Scenario, from_json, gallery};
     use crate::sim::Progress;
+    use crate::verdict::RunSummary;
 
     fn whole(scenario: &Scenario) -> Box<dyn SimulatedRun> {
         let mut run = scenario.run();
@@ -152,7 +115,7 @@ mod tests {
             let record = &trace.records()[cause.record];
             record.rule().map_or(record.kind.name(), |rule| spec.rules[usize::from(rule.code)].name)
         };
-        causes(&*run, trace.event_of(elected)).iter().map(name).collect()
+        causes(&*run, &RunSummary::of(&*run).outages, trace.event_of(elected)).iter().map(name).collect()
     }
 
     #[test]
@@ -168,9 +131,9 @@ mod tests {
     fn every_cause_is_earlier_than_its_effect_and_has_a_sentence() {
         for (id, scenario) in gallery() {
             let run = whole(scenario);
-            assert_eq!(causes(&*run, 0), [], "{id}");
+            assert_eq!(causes(&*run, &[], 0), [], "{id}");
             for event in (1..=run.trace().events_until(run.computed())).step_by(97).take(20) {
-                let chain = causes(&*run, event);
+                let chain = causes(&*run, &RunSummary::of(&*run).outages, event);
                 assert!(chain.is_sorted_by(|effect, cause| effect.record > cause.record), "{id}");
                 for cause in chain {
                     assert!(run.trace().event_of(cause.record) <= event, "{id}");

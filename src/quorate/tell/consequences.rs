@@ -5,7 +5,7 @@
 use super::{NARRATIONS_PER_EVENT_KIND, NarrationStep, NarrationSubject};
 use crate::cause::{Reason, RunExplainer, outage_reason};
 use crate::check::ServiceStatus;
-
+use crate::critical_path::TimedRun;
 use crate::model::{Lang, NoticeLevel, OutageCause, Time, said};
 use crate::scenario::Scenario;
 use crate::sim::{FaultKind, Record, RecordDetail, RecordFilter, RecordKind, SimulatedRun};
@@ -234,6 +234,9 @@ pub(super) fn extend_caption(
             details.extend(reason.map(|reason| sentence(reason.clause(lang), lang)));
         } else if outage.end_event == Some(event) {
             text.push(describe_recovery(outage, run, lang));
+            let parts =
+                TimedRun::new(scenario, run, &summary).map(|run| run.outage(outage).describe_parts(lang));
+            details.extend(parts.map(|parts| said!(lang, "Where the time went: {parts}.", parts)));
         }
     }
     let lost = narrated_lost_writes(&summary).filter(|write| {

@@ -50,6 +50,8 @@ pub(crate) struct Connectivity<'a> {
     faults: ActiveFaults,
     /// The nodes that have acted as servers, rather than only as controllers or other helpers, at any time so far.
     servers: NodeSet,
+    /// The nodes that acknowledge no writes, even if they are reachable.
+    idle_replicas: NodeSet,
 }
 
 impl<'a> Connectivity<'a> {
@@ -71,6 +73,7 @@ impl<'a> Connectivity<'a> {
             nodes: NodeId::all(count).map(node).collect(),
             faults: ActiveFaults::new(count).with_diskless_nodes(run.diskless_nodes()),
             servers: NodeSet::EMPTY,
+            idle_replicas: NodeSet::EMPTY,
         }
     }
 
@@ -129,6 +132,11 @@ impl<'a> Connectivity<'a> {
         (node.path, node.rule) = (change.path, &change.rule);
         if change.path.is_server {
             self.servers.insert(change.node);
+        }
+        if change.path.is_replicating {
+            self.idle_replicas.remove(change.node);
+        } else {
+            self.idle_replicas.insert(change.node);
         }
     }
 
@@ -200,8 +208,22 @@ impl<'a> Connectivity<'a> {
     pub(crate) fn survives_with(&self, kept: NodeSet, shards: &[NodeSet]) -> bool {
         let rest = self.restricted_to(kept);
         shards.iter().filter_map(|shard| rest.outage_cause(*shard)).all(|cause| {
-            matches!(cause, OutageCause::NoLeader | OutageCause::Electing | OutageCause::CompetingProposers)
+            matches!(
+                cause,
+                OutageCause::NoLeader
+                    | OutageCause::Electing
+                    | OutageCause::CompetingProposers
+                    | OutageCause::NoProposal(_)
+            )
         })
+    }
+
+    /// Returns whether a shard's outage would end by a failover that only begins once a write waits.
+    pub(super) fn awaits_write(&self, shard: NodeSet) -> bool {
+        let healthy = NodeSet::full(self.nodes.len()).minus(self.faults.stalled_disks());
+        shard.iter().any(|node| self.nodes[node.index()].path.fails_over_on_demand)
+            && (matches!(self.outage_cause(shard), Some(OutageCause::BlockedOnCoordinator(_)))
+                || self.survives_with(healthy, &[shard]))
     }
 
     /// Returns how many more crashes the cluster [survives](Self::survives_with), whichever nodes they hit. Returns
@@ -336,6 +358,7 @@ impl<'a> Connectivity<'a> {
     fn write_blocker(&self, node: &NodeWriteStatus<'_>, voters: NodeSet, phases: u8) -> Option<OutageCause> {
         let WritePath {
             coordinator,
+            proposer,
             participants,
             required_replicas: (replicas, copies),
             client_nodes,
@@ -360,12 +383,14 @@ impl<'a> Connectivity<'a> {
             Some(_) | None => node.reachable,
         };
         let reach = self.run.rule().identities(reach);
-        let missing =
-            if replicas.and(reach).len() < copies.into() { participants.or(replicas) } else { participants };
-        let missing = Some(missing.minus(reach)).filter(|missing| !missing.is_empty());
+        let replicating = reach.minus(self.idle_replicas.minus(NodeSet::only(node.id)));
+        let has_copies = replicas.and(replicating).len() >= copies.into();
+        let missing = if has_copies { participants } else { participants.or(replicas) };
+        let missing = Some(missing.minus(replicating)).filter(|missing| !missing.is_empty());
         // A single preempted proposer does not block writes.
         blocked_by
             .filter(|cause| *cause != OutageCause::CompetingProposers)
+            .or(proposer.filter(|proposer| !reach.contains(*proposer)).map(OutageCause::NoProposal))
             .or(missing.map(OutageCause::WaitingForReplica))
             .or((!client_nodes.is_empty() && client_nodes.and(reach).is_empty())
                 .then_some(OutageCause::ClientsCutOff(client_nodes)))
@@ -409,6 +434,8 @@ fn least_severe_blocker(blockers: impl Iterator<Item = Option<OutageCause>>) -> 
         | OutageCause::NoLeader
         | OutageCause::Electing
         | OutageCause::CompetingProposers
+        | OutageCause::NoProposal(_)
+        | OutageCause::LockHeld(_)
         | OutageCause::BlockedOnCoordinator(_)
         | OutageCause::ControllerUnreachable
         | OutageCause::ShardsDisconnected

@@ -13,6 +13,7 @@
 
 crate::model::translations!(crate::verdict);
 
+mod abandoned_locks;
 mod configuration;
 mod connectivity;
 mod impairments;

@@ -1,14 +1,14 @@
-//! Finds the intervals in which no node of a shard could acknowledge a write.
+//! Finds the intervals in which no node of a shard would serve a newly arriving write.
 //!
 //! Outages are inferred from the roles, the faults and each node's `WritePath`, so they can be found without any
 //! clients. However, the client history takes precedence. A successful write rules out an outage, and repeatedly
 //! failing writes reveal outages that connectivity does not explain.
 
 use super::connectivity::Connectivity;
-use super::{RequestStatus, RequestSummary, SummaryWindow};
+use super::{RequestStatus, RequestSummary, RolePeriod, SummaryWindow, abandoned_locks};
 use crate::check::{ServiceStatus, shards, writes_end_time};
 use crate::model::{NodeSet, OutageCause, Span, Time};
-use crate::sim::{ClientPlan, Fault, FaultKind, Operation, Record, RecordFilter, RecordKind, SimulatedRun};
+use crate::sim::{ClientPlan, Fault, Operation, Record, RecordFilter, RecordKind, SimulatedRun};
 use std::collections::BTreeSet;
 
 /// The time allowed for start-up, in addition to five round trips, if the first leader is appointed rather than
@@ -41,6 +41,8 @@ pub struct Outage {
     pub until: Time,
     /// The event that ends the outage, or `None` if it lasts until the end of the run.
     pub end_event: Option<u32>,
+    /// Whether `end_event` makes writes possible again. Otherwise, it only happens when clients show that they are.
+    pub is_ended_by_event: bool,
 }
 
 impl Outage {
@@ -114,7 +116,13 @@ impl Outage {
     ) -> Self {
         let event = |at: Time| run.trace().events_until(at);
         let phases = vec![OutagePhase { from: (from, event(from)), cause }];
-        Self { shard, phases, until, end_event: (until < run.computed()).then(|| event(until)) }
+        Self {
+            shard,
+            phases,
+            until,
+            end_event: (until < run.computed()).then(|| event(until)),
+            is_ended_by_event: false,
+        }
     }
 
     /// Appends `next` if it starts exactly when this outage ends. Returns whether it was appended.
@@ -123,6 +131,7 @@ impl Outage {
         if is_adjacent {
             self.phases.extend(&next.phases);
             (self.until, self.end_event) = (next.until, next.end_event);
+            self.is_ended_by_event = next.is_ended_by_event;
         }
         is_adjacent
     }
@@ -139,7 +148,15 @@ impl Outage {
         }
         let end_event =
             if until < self.until { Some(run.trace().events_until(until)) } else { self.end_event };
-        Some(Self { shard: self.shard, phases, until, end_event })
+        let is_ended_by_event = self.is_ended_by_event && until == self.until;
+        Some(Self { shard: self.shard, phases, until, end_event, is_ended_by_event })
+    }
+
+    /// Returns the parts of the outage that none of `others` covers. They must be sorted by start time.
+    fn outside(&self, others: &[Self], run: &dyn SimulatedRun) -> Vec<Self> {
+        let starts = [Time(0)].into_iter().chain(others.iter().map(|other| other.until));
+        let ends = others.iter().map(Self::start_time).chain([self.until]);
+        starts.zip(ends).filter_map(|(from, until)| self.clipped_to(from, until, run)).collect()
     }
 }
 
@@ -149,6 +166,7 @@ pub(super) fn find_outages(
     run: &dyn SimulatedRun,
     window: &SummaryWindow,
     requests: &[RequestSummary],
+    lock_holders: &[RolePeriod],
     has_had_leader: bool,
     service: ServiceStatus,
     ends_stuck: bool,
@@ -180,23 +198,29 @@ pub(super) fn find_outages(
             run,
         ))
     };
+    let is_on_demand = window.write_paths(run).any(|change| change.path.fails_over_on_demand);
     let outages_by_shard = infer_from_connectivity(run, window, &shards, needs_leader);
     for (index, inferred) in outages_by_shard.iter().enumerate() {
-        let is_own = |one: &&RequestSummary| {
-            let mut keys = one.operation.command.op.writes().into_iter().flatten();
-            one.is_write()
-                && (shards.len() == 1 || keys.any(|key| usize::from(key.0) % shards.len() == index))
-        };
-        let writes: Vec<&RequestSummary> = requests.iter().filter(is_own).collect();
+        let writes = Vec::from_iter(requests.iter().filter(|one| one.writes_to(shards[index], &shards)));
         let is_stuck = service == ServiceStatus::Stuck;
         let known = inferred
             .iter()
             .filter_map(|outage| without_startup(outage, run, is_stuck).or_else(|| slow_start(outage)));
-        let mut own: Vec<Outage> =
-            known.flat_map(|outage| split_at_successful_writes(outage, &writes, is_stuck, run)).collect();
-        own.retain(|outage| {
-            !(service == ServiceStatus::Serving && is_unnoticed_coordinator_crash(outage, &writes, run))
+        let known = known.filter_map(|outage| {
+            let is_permanent = is_stuck && outage.end_event.is_none();
+            let awaits_write =
+                is_on_demand && !is_permanent && state(outage.start_time()).awaits_write(outage.shard);
+            if awaits_write { without_idle_time(outage, &writes, run) } else { Some(outage) }
         });
+        let mut known = Vec::from_iter(known);
+        for outage in abandoned_locks::find_outages(run, lock_holders, shards[index], &state) {
+            known.extend(outage.outside(&known, run));
+            known.sort_by_cached_key(|outage| outage.start_time().0);
+        }
+        let mut own: Vec<Outage> = known
+            .into_iter()
+            .flat_map(|outage| split_at_successful_writes(outage, &writes, is_stuck, run))
+            .collect();
         // A transaction fails if any of its shards has an outage.
         let others = outages_by_shard.iter().flatten().filter(|outage| outage.shard != shards[index]);
         let start_up = inferred
@@ -247,23 +271,19 @@ fn placeholder_outage(run: &dyn SimulatedRun, state: &Connectivity, shards: &[No
     Outage::from_failed_requests(shard, (Time(end.0 - PLACEHOLDER_OUTAGE_LENGTH.0), end), cause, run)
 }
 
-/// Returns whether the outage is a permanent coordinator crash that no write has encountered yet. If the cluster is
-/// still available, the next write makes another node take over, so the time until then is not an outage.
-fn is_unnoticed_coordinator_crash(
-    outage: &Outage,
-    writes: &[&RequestSummary],
-    run: &dyn SimulatedRun,
-) -> bool {
-    let [OutagePhase { cause: OutageCause::BlockedOnCoordinator(coordinator), .. }] = outage.phases[..]
-    else {
-        return false;
-    };
-    let mut permanent =
-        run.faults().iter().filter(|fault| fault.until.is_none() && fault.from <= outage.start_time());
-    permanent.any(|fault| matches!(fault.kind, FaultKind::Crash { node, .. } if node == coordinator))
-        && writes.iter().all(|write| {
-            write.ended_at().is_some_and(|at| at <= outage.start_time() + run.plan().round_trip())
-        })
+/// Removes the idle time from the start of an outage whose failover only begins once a write waits. Otherwise, the outage
+/// would be as long as the clients stay silent. A write that follows within one timeout leaves the outage whole.
+fn without_idle_time(outage: Outage, writes: &[&RequestSummary], run: &dyn SimulatedRun) -> Option<Outage> {
+    let start = outage.start_time();
+    let waiting =
+        writes.iter().find(|one| one.ended_at().is_none_or(|at| at > start + run.plan().round_trip()));
+    let next_cause = outage.merged_periods().get(1).map(|(from, ..)| *from);
+    let from = waiting.map(|one| one.operation.called).into_iter().chain(next_cause).min()?;
+    if from.0 <= start.0 + run.patience().0 / 4 {
+        Some(outage)
+    } else {
+        outage.clipped_to(from, outage.until, run)
+    }
 }
 
 /// Returns, for each shard, the intervals in which every node's write path is blocked, including start-up.
@@ -321,6 +341,7 @@ fn record_shard_state(
                 phases: vec![OutagePhase { from: now, cause }],
                 until: end,
                 end_event: None,
+                is_ended_by_event: true,
             });
         }
         (Some(last), None) if last.start_time() == now.0 => _ = outages.pop(),

@@ -41,10 +41,12 @@ impl RecentSummary {
             requests::summarise_requests(run, window, &self.lost_writes),
             role_periods::leader_periods(run, window),
         );
+        let lock_holders = role_periods::lock_holder_periods(run, window);
         let outages = outages::find_outages(
             run,
             window,
             &requests,
+            &lock_holders,
             window.had_earlier_leader || !leaders.is_empty(),
             ServiceStatus::Untested,
             false,
@@ -53,7 +55,7 @@ impl RecentSummary {
             verdict: RunVerdict { findings, ..RunVerdict::default() },
             impairments: Impairment::all_in_run(run),
             shards: shards(run),
-            lock_holders: role_periods::lock_holder_periods(run, window),
+            lock_holders,
             in_doubt: role_periods::in_doubt_periods(run, window, &outages),
             result: summary::first_chosen_value(run),
             end: run.computed(),
@@ -86,10 +88,10 @@ impl RunSummary {
             shown.map(|own| RolePeriod { until: own.until.filter(|(at, _)| *at <= now), ..*own }).collect()
         };
         let outage = |outage: &Outage| Outage {
-            shard: outage.shard,
             phases: outage.phases.iter().copied().take_while(|phase| phase.from.0 <= now).collect(),
             until: outage.until.min(now),
             end_event: outage.end_event.filter(|_| outage.until <= now),
+            ..*outage
         };
         let sent = &self.requests[..self.requests.partition_point(|one| one.operation.called <= now)];
         // The last request sent before `from` may still be pending.

@@ -50,6 +50,13 @@ impl RequestSummary {
         !matches!(self.operation.command.op, Op::Read { .. } | Op::ReadAt { .. } | Op::Tree(TreeOp::List(_)))
     }
 
+    /// Returns whether the request writes to `shard`, which is one of `shards`.
+    pub(crate) fn writes_to(&self, shard: NodeSet, shards: &[NodeSet]) -> bool {
+        let mut keys = self.operation.command.op.writes().into_iter().flatten();
+        self.is_write()
+            && (shards.len() == 1 || keys.any(|key| shards[usize::from(key.0) % shards.len()] == shard))
+    }
+
     /// Returns the time of the reply if the request succeeded.
     #[must_use]
     pub fn succeeded_at(&self) -> Option<Time> {

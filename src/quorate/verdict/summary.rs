@@ -125,7 +125,15 @@ impl RunSummary {
         let leaders = role_periods::leader_periods(run, window);
         let verdict = compute_verdict(run, service, lost.as_ref().is_some_and(|lost| !lost.is_empty()));
         let is_stuck = verdict.findings.iter().any(|finding| finding.outcome() == super::RunOutcome::Stuck);
-        let outages = outages::find_outages(run, window, &requests, !leaders.is_empty(), service, is_stuck);
+        let outages = outages::find_outages(
+            run,
+            window,
+            &requests,
+            &lock_holders,
+            !leaders.is_empty(),
+            service,
+            is_stuck,
+        );
         let is_serving = service == ServiceStatus::Serving && !is_stuck;
         let ends_in_outage = outages.iter().any(|outage| outage.end_event.is_none());
         Self {

@@ -1,7 +1,7 @@
 //! The wording of outages and their causes.
 
 use super::{fault, listed_with_and, ms};
-use crate::model::{Lang, NodeSet, OutageCause, said};
+use crate::model::{Lang, NodeSet, OutageCause, Text, said};
 use crate::verdict::ImpairmentKind;
 
 /// Describes the cause of an outage, as a clause that can follow “because”.
@@ -18,6 +18,12 @@ pub fn cause(cause: OutageCause, lang: Lang) -> String {
         OutageCause::NoLeader => said!(lang, "there is no working leader"),
         OutageCause::Electing => said!(lang, "a leader is being elected"),
         OutageCause::CompetingProposers => said!(lang, "proposers keep preempting each other"),
+        OutageCause::NoProposal(node) => {
+            said!(lang, "it is {node}’s turn to propose, but no usable proposal arrives", node)
+        }
+        OutageCause::LockHeld(node) => {
+            said!(lang, "{node} still holds the lock, but cannot use or release it", node)
+        }
         OutageCause::BlockedOnCoordinator(node) => {
             said!(lang, "transactions wait for {node}, which coordinates them", node)
         }
@@ -54,15 +60,16 @@ pub fn cause(cause: OutageCause, lang: Lang) -> String {
     }
 }
 
-/// Returns short labels for the cause of an outage, from the most to the least detailed.
-#[must_use]
-pub fn labels(cause: OutageCause, lang: Lang) -> Vec<String> {
-    let (short, numbers) = match cause {
+/// Returns the short label for the cause of an outage, with what the cluster has and needs if that is a number.
+fn label_and_numbers(cause: OutageCause) -> (Text, Option<(u32, u32)>) {
+    match cause {
         OutageCause::NoServer => (text!("no server"), None),
         OutageCause::NoQuorum(votes) => (text!("no quorum"), votes.map(|(have, needed)| (have.0, needed.0))),
         OutageCause::NoLeader => (text!("no leader"), None),
         OutageCause::Electing => (text!("electing"), None),
         OutageCause::CompetingProposers => (text!("competing proposers"), None),
+        OutageCause::NoProposal(_) => (text!("no proposal"), None),
+        OutageCause::LockHeld(_) => (text!("lock still held"), None),
         OutageCause::BlockedOnCoordinator(_) => (text!("no coordinator"), None),
         OutageCause::WaitingForReplica(_) => (text!("awaiting a replica"), None),
         OutageCause::TooFewInSync { in_sync, needed } => (text!("too few in sync"), Some((in_sync, needed))),
@@ -73,7 +80,18 @@ pub fn labels(cause: OutageCause, lang: Lang) -> Vec<String> {
         OutageCause::LossyLinks(_) => (text!("message loss"), None),
         OutageCause::DiskStalled(_) => (text!("stalled disk"), None),
         OutageCause::Other => (text!("requests fail"), None),
-    };
+    }
+}
+
+/// Returns the short label for the cause of an outage.
+pub(crate) fn label(cause: OutageCause, lang: Lang) -> String {
+    label_and_numbers(cause).0.get(lang).to_owned()
+}
+
+/// Returns short labels for the cause of an outage, from the most to the least detailed.
+#[must_use]
+pub fn labels(cause: OutageCause, lang: Lang) -> Vec<String> {
+    let (short, numbers) = label_and_numbers(cause);
     let long =
         numbers.map(|(have, needed)| said!(lang, "{short}: has {have}, needs {needed}", short, have, needed));
     long.into_iter().chain([short.get(lang).to_owned(), said!(lang, "outage")]).collect()

@@ -72,7 +72,9 @@ impl Broker {
     }
 
     pub(crate) fn write_path(&self, config: &Config<Set>) -> WritePath {
-        let path = WritePath { required_controllers: (config.controllers, 1), ..WritePath::STANDALONE };
+        // A restarted broker only fetches once the controller has registered it.
+        let (required_controllers, is_replicating) = ((config.controllers, 1), self.metadata.version > 0);
+        let path = WritePath { required_controllers, is_replicating, ..WritePath::STANDALONE };
         let Some(lead) = self.leader_state.as_ref().filter(|_| config.settings.acks == Acks::All) else {
             return path;
         };

@@ -150,11 +150,12 @@ timers! {
         /// The operator asks for an unclean election of this broker.
         Promote "promote" Shown,
         /// A broker sends a heartbeat, and the leader looks for followers that lag.
-        Heartbeat "heartbeat" Hidden,
+        Heartbeat "heartbeat timer" Hidden
+            polls "Shrink" as "wait for a lagging follower" by "replica.lag.time.max.ms",
         /// The operating system flushes the log.
-        Writeback "flush timer" Shown,
+        Writeback "flush timer" Shown by "writeback",
         /// The oldest session may have ended.
-        Session "session timer" Shown,
+        Session "session timer" Shown by "broker.session.timeout.ms",
     }
     else
     /// A timer of log shipping.

@@ -11,7 +11,7 @@ use crate::failover::disk::{Disk, Write};
 use crate::failover::primary::WriteConcern;
 use crate::failover::replica::Replica;
 use crate::failover::shipping::{self, Shared};
-use crate::model::{Command, Index, Input, LocalTime, NodeId, NodeSet, Outcome, Span};
+use crate::model::{Command, Index, Input, LocalTime, NodeId, NodeSet, Outcome, Span, SpanRange};
 
 /// A PostgreSQL database and its Patroni agent.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -44,6 +44,10 @@ impl Member {
             lease_request_revision: None,
         };
         member.run_ha_cycle(ctx);
+        // Real members start at different times, so their loops are out of step.
+        if member.cached_etcd_keys().revision == 0 && ctx.me != ctx.config.initial_primary {
+            ctx.set_timer(Timer::Loop, SpanRange { least: Span(1), most: ctx.config.settings.loop_wait });
+        }
         member
     }
 

@@ -209,7 +209,7 @@ timers! {
         /// The operator asks for a failover to this member.
         Promote "promote" Shown,
         /// The next round of an agent's loop.
-        Loop "loop" Hidden,
+        Loop "loop timer" Hidden by "loop_wait" polls "EndLease" as "wait for the lease to expire" by "ttl",
         /// In etcd, the lease expires. On the primary, the deadline for renewing it passes.
         Lease "lease timer" Shown,
         /// A standby stops waiting for the others' positions.

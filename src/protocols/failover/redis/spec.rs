@@ -145,7 +145,7 @@ timers! {
         /// The operator makes this replica a primary.
         Promote "promote" Shown,
         /// A sentinel pings the servers.
-        Tick "ping" Hidden,
+        Tick "ping timer" Hidden polls "SubjectivelyDown" as "failure detection" by "down-after-milliseconds",
         /// A server flushes its file, or takes a snapshot.
         Save "save" Hidden,
     }

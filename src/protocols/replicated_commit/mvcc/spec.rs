@@ -153,8 +153,13 @@ pub enum Timer {
     CommitWait,
 }
 
-const COMMIT_WAIT_TIMER: TimerSpec =
-    TimerSpec { name: "CommitWait", label: text!("timer.CommitWait", "commit wait"), shown: true };
+const COMMIT_WAIT_TIMER: TimerSpec = TimerSpec {
+    name: "CommitWait",
+    label: text!("timer.CommitWait", "commit wait"),
+    shown: true,
+    settings: &["clock-error"],
+    polls: None,
+};
 
 impl TimerKind for Timer {
     fn code(self) -> u8 {
