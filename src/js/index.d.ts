@@ -288,8 +288,12 @@ export interface Figures extends Partial<Availability> {
   bytes: number;
   /** Messages in a row from a write's arrival to its answer: two are a round trip. */
   in_a_row: number | null;
+  /** A write that never got a reply counts with its wait until the end of the run. */
   median_us: number | null;
   p95_us: number | null;
+  /** The shortest wait of a write that never got a reply. Percentiles from this value up are lower bounds. */
+  unanswered_us: number | null;
+  /** The sum of the outages. */
   unavailable_us: number;
   /** The properties that broke. */
   violations: string[];
@@ -315,7 +319,8 @@ export interface Outage {
   /** The cause that lasts longest. Later releases may add others. */
   cause: "no-server-running" | "no-quorum" | "no-leader" | "electing" | "competing-proposers" | "blocked-on-coordinator"
     | "waiting-for-replica" | "too-few-in-sync-replicas" | "controller-unreachable" | "clients-cut-off"
-    | "shard-unreachable" | "slow-links" | "message-loss" | "disk-stalled" | "other" | (string & {});
+    | "shard-unreachable" | "slow-links" | "message-loss" | "disk-stalled" | "no-proposal" | "lock-held" | "recovering"
+    | "other" | (string & {});
 }
 
 /** Gives the link that opens a scenario in the page. */
@@ -347,8 +352,8 @@ export interface RenderOptions {
   vary?: string;
   /** The stage as in Watch (the default), the stage with all details, the timeline, or the last two together. */
   show?: "watch" | "stage" | "lanes" | "both";
-  /** By default the scene, or the view that the story chooses. An animation takes none. */
-  view?: "scene" | "sequence" | "quorums";
+  /** By default the scene, or the view that the story chooses. `time` draws the time bar. An animation takes none. */
+  view?: "scene" | "sequence" | "quorums" | "time";
   /** The time at which a sequence diagram begins, in ms; by default it shows the exchange that leads to `at`. */
   since?: number;
   /** The kinds of message that a sequence diagram leaves out, separated by commas, such as `PreVote,Commit`. */

@@ -16,4 +16,5 @@ mod render;
 mod survive;
 mod sweep;
 mod tell;
+mod time;
 mod transcript;

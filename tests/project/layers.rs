@@ -69,7 +69,6 @@ const LAYERS: &[(&str, &[&str])] = &[
     (
         "tell",
         &[
-            "critical_path",
             "model",
             "sim",
             "check",
@@ -101,7 +100,21 @@ const LAYERS: &[(&str, &[&str])] = &[
             "tell",
         ],
     ),
-    ("draw", &["model", "sim", "explain", "scenario", "rounds", "view", "figure", "tell"]),
+    (
+        "draw",
+        &[
+            "model",
+            "sim",
+            "verdict",
+            "critical_path",
+            "explain",
+            "scenario",
+            "rounds",
+            "view",
+            "figure",
+            "tell",
+        ],
+    ),
     (
         "ask",
         &[

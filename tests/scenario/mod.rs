@@ -45,6 +45,7 @@ mod states;
 mod stories;
 mod summaries;
 mod summary_properties;
+mod time;
 mod typed_json;
 mod verdicts;
 mod what_changed;

@@ -30,7 +30,7 @@ function store(text, extension, root) {
 export function figure(source, attributes, home, root) {
   const live = [undefined, "0", "false"].includes(attributes.live) ? "" : "&live=1";
   const link = fragment(source) + (attributes.at ? `&t=${attributes.at}` : "") + live;
-  const view = ["sequence", "quorums"].includes(attributes.open) ? ["--view", attributes.open] : [];
+  const view = ["sequence", "quorums", "time"].includes(attributes.open) ? ["--view", attributes.open] : [];
   const options = (...names) => names.filter((name) => attributes[name]).map((name) => `--${name}=${attributes[name]}`);
   const shown = [link, ...view, ...(attributes.vary ? options("vary", "at") : []), ...options("since", "hide"), "--lang", LANG];
   const render = (width) => quorate(["render", ...shown, "--ground", "none", "--width", width]);

@@ -93,4 +93,4 @@ pub use tree::{Path, TreeOp};
 pub use version_vector::{CausalContext, Version, VersionVector};
 pub use violation::{PropertySpec, Violation, Witness};
 pub use weight::Weight;
-pub use write_path::{OutageCause, WritePath};
+pub use write_path::{OnDemandRecovery, OutageCause, WritePath};

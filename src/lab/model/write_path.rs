@@ -43,6 +43,8 @@ pub enum OutageCause {
     LossyLinks(u32),
     /// Writes wait for the stalled disks of these nodes.
     DiskStalled(NodeSet),
+    /// Roles and links are in order again, but a write still waits for a node's timer.
+    Recovering,
     /// The cause is unknown.
     Other,
 }
@@ -74,9 +76,19 @@ impl OutageCause {
             Self::SlowLinks(_) => "slow-links",
             Self::LossyLinks(_) => "message-loss",
             Self::DiskStalled(_) => "disk-stalled",
+            Self::Recovering => "recovering",
             Self::Other => "other",
         }
     }
+}
+
+/// A recovery that only begins once a write waits, with the timeout that the write starts.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum OnDemandRecovery {
+    /// Another node replaces a failed leader or coordinator.
+    Failover(Span),
+    /// The primary stops waiting for its replicas.
+    Fallback(Span),
 }
 
 /// What a node needs in order to acknowledge a write. In a leader-based protocol, it must also be the leader.
@@ -101,8 +113,8 @@ pub struct WritePath {
     pub required_replicas: (NodeSet, u8),
     /// Whether the node acknowledges the writes of other nodes that reach it.
     pub is_replicating: bool,
-    /// Whether a failed leader or coordinator is only replaced once a write waits for it.
-    pub fails_over_on_demand: bool,
+    /// The recovery that only begins once a write waits, if any.
+    pub on_demand: Option<OnDemandRecovery>,
     /// The nodes through which clients send their requests, if any. At least one must be reachable.
     pub client_nodes: NodeSet,
     /// The controllers that appoint a leader, and how many of them the node must reach to be appointed.
@@ -128,7 +140,7 @@ impl WritePath {
         needs_own_disk: false,
         required_replicas: (NodeSet::EMPTY, 0),
         is_replicating: true,
-        fails_over_on_demand: false,
+        on_demand: None,
         client_nodes: NodeSet::EMPTY,
         required_controllers: (NodeSet::EMPTY, 0),
         blocked_by: None,

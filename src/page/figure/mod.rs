@@ -5,6 +5,7 @@ quorate::model::translations!(crate::figure);
 
 mod control;
 mod state;
+mod time;
 
 pub(crate) use state::{fragment_without_state, open_figure, play, prepare_sequence};
 
@@ -22,6 +23,7 @@ use quorate::model::said;
 use quorate::session::{Playback, Session};
 use state::FigureState;
 use std::rc::Rc;
+use time::FigureTimeBar;
 use yew::prelude::*;
 
 #[derive(Clone, PartialEq, Properties)]
@@ -103,13 +105,14 @@ pub(crate) fn EmbeddedFigure(EmbeddedFigureProps { panel, trace, children }: &Em
     html! {
         <main class={classes!("figure", option("drawn").map(|_| "is-drawn"), (state.view == EmbedView::Sequence).then_some("is-sequence"))} aria-busy={(statement.is_none() || ranges.is_none()).to_string()} data-trace={trace.clone()}>
             <div class="figure-picture">
-                if state.view != EmbedView::Timeline { <ClusterDiagram host={host.clone()} {version} {lang} told=true is_figure=true shows_overlap={state.figure.shows_quorum_overlap()} tapping={tapping.clone()} /> }
+                if state.view == EmbedView::Time { <FigureTimeBar ..panel.clone() /> }
+                if !matches!(state.view, EmbedView::Timeline | EmbedView::Time) { <ClusterDiagram host={host.clone()} {version} {lang} told=true is_figure=true shows_overlap={state.figure.shows_quorum_overlap()} tapping={tapping.clone()} /> }
                 if let Some(tapping) = &tapping { <p class={classes!("figure-hint", (!tapping.toggled_nodes.is_empty()).then_some("is-tapped"))} aria-hidden="true">{ &tapping.hint }</p> }
                 if matches!(state.view, EmbedView::Timeline | EmbedView::DiagramAndTimeline) { <CompactTimeline panel={panel.clone()} movable=false has_strip=false /> }
             </div>
             <div class="figure-row">
-                // The Quorums view does not change over time, so it has no play button.
-                <button id="figure-play" class="btn quiet" type="button" hidden={state.view == EmbedView::Quorums} aria-label={play.clone()} onclick={toggle}>
+                // The quorums and the time bar do not change during playback, so they have no play button.
+                <button id="figure-play" class="btn quiet" type="button" hidden={matches!(state.view, EmbedView::Quorums | EmbedView::Time)} aria-label={play.clone()} onclick={toggle}>
                     { icon(if is_playing { Icon::Pause } else { Icon::Play }) }
                     <span>{ if is_on_the_way { format!("{} ms", at.0 / 1_000) } else { play.clone() } }</span>
                 </button>

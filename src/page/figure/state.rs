@@ -68,7 +68,9 @@ pub(crate) fn open_figure(
         .and_then(|query| query.get("autoplay"))
         .is_some_and(|value| value != "0" && value != "false");
     // A value in the URL means that the figure already played or was used before its iframe was suspended.
-    let is_autoplay_pending = Cell::new(is_autoplay && saved_index.is_none() && view != EmbedView::Quorums);
+    let is_autoplay_pending = Cell::new(
+        is_autoplay && saved_index.is_none() && !matches!(view, EmbedView::Quorums | EmbedView::Time),
+    );
     let saved_index =
         saved_index.filter(|index| figure.control().is_some_and(|control| *index < control.value_count()));
     let index = saved_index.unwrap_or_else(|| figure.initial_index());

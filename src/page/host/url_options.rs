@@ -21,6 +21,8 @@ pub(crate) enum EmbedView {
     Sequence,
     /// Only the diagram of the quorums.
     Quorums,
+    /// Only the time bar. Only a figure has this view.
+    Time,
 }
 
 /// The playback controls that an embed shows.
@@ -68,7 +70,8 @@ impl UrlOptions {
         let usual = if is_figure { EmbedView::Diagram } else { EmbedView::DiagramAndTimeline };
         let view = fragment_field(&fragment, "open")
             .and_then(EmbedView::from_name)
-            .or_else(|| EmbedView::from_name(&get("view")));
+            .or_else(|| EmbedView::from_name(&get("view")))
+            .filter(|view| is_figure || *view != EmbedView::Time);
         Self {
             is_embedded: is_embedded(),
             view: if mode.is_some() { None } else { view.or(Some(usual)) },
@@ -87,15 +90,15 @@ impl UrlOptions {
 
 impl EmbedView {
     /// All views, in display order.
-    pub(crate) const ALL: [Self; 5] =
-        [Self::DiagramAndTimeline, Self::Diagram, Self::Timeline, Self::Sequence, Self::Quorums];
+    pub(crate) const ALL: [Self; 6] =
+        [Self::DiagramAndTimeline, Self::Diagram, Self::Timeline, Self::Sequence, Self::Quorums, Self::Time];
 
     /// Returns the diagram's initial view, or `None` for the default Scene view.
     pub(crate) const fn initial_diagram_view(self) -> Option<scenario::View> {
         match self {
             Self::Sequence => Some(scenario::View::Sequence),
             Self::Quorums => Some(scenario::View::Quorums),
-            Self::DiagramAndTimeline | Self::Diagram | Self::Timeline => None,
+            Self::DiagramAndTimeline | Self::Diagram | Self::Timeline | Self::Time => None,
         }
     }
 
@@ -111,6 +114,7 @@ impl EmbedView {
             Self::Timeline => "lanes",
             Self::Sequence => "sequence",
             Self::Quorums => "quorums",
+            Self::Time => "time",
         }
     }
 }

@@ -12,7 +12,7 @@ use super::{Config, Durable, Message, Role, StepContext, Timer, TransactionInfo,
 use crate::model::declare::fields;
 use crate::model::{
     Arg, ArgKind, Ballot, CellState, Command, Input, Inspection, InspectorField, Key, NodeId, NodeSet,
-    Packed, QuorumProgress, StateCell, TransactionStage, WritePath,
+    OnDemandRecovery, Packed, QuorumProgress, StateCell, TransactionStage, WritePath,
 };
 
 /// A node of a commit protocol, which can have several roles at once.
@@ -229,7 +229,8 @@ impl Node {
             is_server: config.managers.contains(self.shared.me),
             coordinator: Some(self.manager.leader()),
             participants: owner.map_or(config.managers, NodeSet::only),
-            fails_over_on_demand: config.kind != CommitProtocolKind::TwoPhase,
+            on_demand: (config.kind != CommitProtocolKind::TwoPhase)
+                .then_some(OnDemandRecovery::Failover(config.in_doubt_timeout.most)),
             may_vote_no: !config.managers_voting_no.is_empty(),
             ..if config.kind == CommitProtocolKind::Paxos { WritePath::QUORUM } else { WritePath::STANDALONE }
         }

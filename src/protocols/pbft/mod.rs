@@ -74,8 +74,8 @@ use crate::byzantine::{ClientService, VoteStore, more_than_a_third};
 use crate::model::declare::fields;
 use crate::model::picture::{Card, Layout};
 use crate::model::{
-    self, Command, Index, Input, Inspection, InspectorField, Key, LocalTime, NodeId, NodeSet, Protocol,
-    Setup, Spec, Weight, WritePath,
+    self, Command, Index, Input, Inspection, InspectorField, Key, LocalTime, NodeId, NodeSet,
+    OnDemandRecovery, Protocol, Setup, Spec, Weight, WritePath,
 };
 use crate::quorum::Rule;
 use catch_up::Checkpoints;
@@ -189,9 +189,12 @@ impl Protocol for Pbft {
         self.votes.exceeds_size_limit() || self.service.exceeds_size_limit()
     }
 
-    fn write_path(&self, _config: &Config, _me: NodeId, _key: Key, _now: LocalTime) -> WritePath {
+    fn write_path(&self, config: &Config, _me: NodeId, _key: Key, _now: LocalTime) -> WritePath {
         // The view timer only runs while a request is waiting.
-        WritePath { fails_over_on_demand: true, ..WritePath::QUORUM }
+        WritePath {
+            on_demand: Some(OnDemandRecovery::Failover(config.settings.timeout)),
+            ..WritePath::QUORUM
+        }
     }
 
     fn inspect(&self) -> Inspection<'_> {

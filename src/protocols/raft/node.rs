@@ -11,8 +11,8 @@ use crate::machines::Machine;
 use crate::model::declare::fields;
 use crate::model::{
     ActiveConfiguration, Command, EntryId, Index, Input, Inspection, InspectorField, Key,
-    LegacyMessageNumbering, LocalTime, NodeId, NodeSet, Op, Outcome, Protocol, QuorumProgress, RequestId,
-    Setup, Spec, StateCell, Term, WritePath,
+    LegacyMessageNumbering, LocalTime, NodeId, NodeSet, OnDemandRecovery, Op, Outcome, Protocol,
+    QuorumProgress, RequestId, Setup, Spec, StateCell, Term, WritePath,
 };
 use crate::quorum::{Rule, Tally, VoteResult};
 use std::cmp::Ordering;
@@ -80,7 +80,8 @@ impl Protocol for Raft {
         WritePath {
             needs_own_disk: config.set.stalled_leader != StalledLeader::Continues,
             // Heartbeats only stop once they queue behind a write.
-            fails_over_on_demand: config.set.stalled_leader == StalledLeader::Replaced,
+            on_demand: (config.set.stalled_leader == StalledLeader::Replaced)
+                .then_some(OnDemandRecovery::Failover(config.set.election.most)),
             ..WritePath::QUORUM
         }
     }

@@ -40,6 +40,7 @@ POSTER_ARGUMENTS = {
     "quorums": ["--view", "quorums"],
     "sequence": ["--view", "sequence"],
     "stage": ["--show", "stage"],
+    "time": ["--view", "time"],
 }
 
 
@@ -162,7 +163,7 @@ class Run:
         arguments = [*more, "--lang", "zh" if is_chinese else "en"]
         if vary := self.attributes.get("vary"):
             arguments += ["--vary", vary]
-        if not vary or self.view in ("quorums", "sequence"):
+        if not vary or self.view in ("quorums", "sequence", "time"):
             arguments += POSTER_ARGUMENTS.get(self.view, [])
         for name in ("since", "hide"):
             if (value := self.attributes.get(name)) and self.view == "sequence":

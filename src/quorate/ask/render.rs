@@ -162,18 +162,22 @@ pub fn render(text: &str, options: &str) -> Result<String, ApiError> {
         "since", "hide",
     ];
     let options = JsonCursor::with_path("options", &options).read_fields(&known)?;
+    // The time bar is not a diagram, so it is checked like the Scene view, which has no options of its own.
+    let views = View::NAMED.map(|(name, view)| (name, (view, false)));
+    let view =
+        read_choice_option(&options, "view", &[&views[..], &[("time", (View::Scene, true))]].concat())?;
+    let (view, shows_time) = (view.map(|(view, _)| view), view.is_some_and(|(_, is_time)| is_time));
     let width = options.get("width").map(|place| place.read_u32(WIDTH_MIN.into(), WIDTH_MAX.into()));
+    let show = read_choice_option(&options, "show", &PICTURE_CONTENT_CHOICES)?;
     let picture = Picture {
-        show: read_choice_option(&options, "show", &PICTURE_CONTENT_CHOICES)?
-            .unwrap_or(PictureContent::Watch),
+        show: if shows_time { PictureContent::Time } else { show.unwrap_or(PictureContent::Watch) },
         theme: read_choice_option(&options, "theme", &THEMES)?.unwrap_or(Theme::Auto),
         lang: read_lang_option(&options)?,
         width: width.transpose()?.unwrap_or(WIDTH_DEFAULT.into()).into(),
         has_ground: read_choice_option(&options, "ground", &BACKGROUND_CHOICES)?.unwrap_or(true),
     };
     let at = read_time_option(&options, "at", scenario.duration)?;
-    let (animation_range, view) =
-        (read_animation_range(&options, &scenario)?, read_choice_option(&options, "view", &View::NAMED)?);
+    let animation_range = read_animation_range(&options, &scenario)?;
     let hidden_messages = options.get("hide");
     let hidden_messages =
         hidden_messages.as_ref().map_or(Ok(""), |place| place.read_string(HIDE_OPTION_CHARS_MAX))?;

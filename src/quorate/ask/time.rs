@@ -2,11 +2,12 @@
 
 use crate::critical_path::{OutageRange, Part, TimeBar, TimedRun};
 use crate::model::{Lang, Names};
-use crate::scenario::Scenario;
 use serde::Serialize;
 
 /// The number of outages of a run that are also measured in other runs, because each takes 30 runs.
 const RANGES_MAX: usize = 10;
+/// The limit of that number times the number of the run's trace records, which keeps a long run quick.
+const REPEATED_RECORDS_MAX: usize = 400_000;
 
 /// The JSON representation of a time bar. `docs/book/en/reference/time.md` describes the fields.
 #[derive(Serialize)]
@@ -41,8 +42,9 @@ struct RangeJson {
 }
 
 /// Returns one line of JSON for each write and outage, ordered by start time.
-pub(crate) fn json_lines(scenario: &Scenario, run: TimedRun<'_>, lang: Lang) -> impl Iterator<Item = String> {
-    let (names, mut ranges_left) = (scenario.names(lang), RANGES_MAX);
+pub(crate) fn json_lines(run: TimedRun<'_>, lang: Lang) -> impl Iterator<Item = String> {
+    let names = run.scenario.names(lang);
+    let mut ranges_left = RANGES_MAX.min(REPEATED_RECORDS_MAX / run.run.trace().records().len().max(1));
     run.bars().map(move |(bar, outage)| {
         let range = outage.filter(|_| ranges_left > 0).and_then(|outage| run.range(outage));
         ranges_left -= usize::from(range.is_some());

@@ -42,6 +42,7 @@ impl RunExplainer<'_> {
         let reason = match period.cause.electing_as_no_leader() {
             _ if !in_doubt.is_empty() => Some(Reason::InDoubt(faults, in_doubt)),
             OutageCause::NoLeader | OutageCause::Electing => self.leaderless_reason(period, faults),
+            OutageCause::Recovering => None,
             OutageCause::Other => self
                 .failed_round(period)
                 .map(Reason::Shortfall)

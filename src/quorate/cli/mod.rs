@@ -503,7 +503,7 @@ fn run_and_print_trace(
     } else if let Some(Format::Time) = format {
         let summary = RunSummary::of(&*run.cluster);
         let timed = TimedRun::new(&scenario, &*run.cluster, &summary);
-        let lines = timed.into_iter().flat_map(|timed| ask::time::json_lines(&scenario, timed, lang));
+        let lines = timed.into_iter().flat_map(|timed| ask::time::json_lines(timed, lang));
         lines.take_while(|_| !terminal::is_stdout_closed()).try_for_each(|line| writeln!(out, "{line}"))?;
     } else if format.is_some() {
         ask::rounds::json_lines(&*run.cluster).try_for_each(|line| writeln!(out, "{line}"))?;

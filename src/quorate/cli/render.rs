@@ -104,6 +104,9 @@ enum ViewArg {
     Sequence,
     /// Only the quorums.
     Quorums,
+    /// Where the time went: the outage at --at, or else the last write sent by then. Without --at, the longest
+    /// outage, or else the last write.
+    Time,
 }
 
 #[derive(Clone, Copy, ValueEnum)]
@@ -147,12 +150,19 @@ impl RenderArgs {
             Ok::<_, CliError>(asked.map(|at| Time(at.0)))
         };
         let animation_range = time("--from", self.from)?.zip(time("--to", self.to)?);
-        let view = self.view.map(|view| View::NAMED[view as usize].1);
+        let shows_time = matches!(self.view, Some(ViewArg::Time));
+        if shows_time {
+            source::require_simulated("--view time", &scenario, lang)?;
+        }
+        // The time bar is not a diagram, so it is checked like the Scene view, which has no options of its own.
+        let view =
+            self.view.map(|view| View::NAMED.get(view as usize).map_or(View::Scene, |(_, view)| *view));
         let hide = self.hide.join(",");
         let excerpt = SequenceExcerpt { since: time("--since", self.since)?, hidden_messages: &hide };
         let shot = RenderSelection { at: time("--at", self.at)?, link_time, animation_range, view, excerpt };
         let picture = Picture {
             show: match self.show {
+                _ if shows_time => PictureContent::Time,
                 PictureContentArg::Watch => PictureContent::Watch,
                 PictureContentArg::Stage => PictureContent::Stage,
                 PictureContentArg::Lanes => PictureContent::Lanes,
@@ -174,7 +184,8 @@ impl RenderArgs {
                 let figure = shot.figure(&scenario, vary).map_err(refused)?;
                 let [label, edits] =
                     [&self.label, &self.edits].map(|text| text.as_deref().unwrap_or_default());
-                let options = FigureFileOptions { label, edits, excerpt, theme: picture.theme, lang };
+                let options =
+                    FigureFileOptions { label, edits, excerpt, shows_time, theme: picture.theme, lang };
                 Some(self.draw_file(&figure, options))
             }
             Some(vary) => Some(shot.draw_figure(&picture, &scenario, vary).map_err(refused)?),

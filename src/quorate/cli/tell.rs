@@ -2,10 +2,13 @@
 
 use super::{CliError, print_diagnostic, source};
 use crate::ask::Run;
+use crate::critical_path::TimedRun;
 use crate::model::{Lang, said};
 use crate::scenario::{Scenario, original_from_link};
 use crate::session::{Open, Session};
-use crate::tell::{Narration, reading_ms};
+use crate::sim::SimulatedRun;
+use crate::tell::{Narration, narrated_outages, reading_ms};
+use crate::verdict::RunSummary;
 use std::io::Write;
 
 /// Prints the answer to an edit if the scenario has an original, and otherwise its narration.
@@ -95,6 +98,7 @@ fn print_narration(
             writeln!(out, "{:29}{}", "", names.apply(&caption.small))?;
         }
     }
+    print_outages(scenario, &*run, lang, out)?;
     if cut_short {
         out.flush()?;
         print_diagnostic(&said!(
@@ -105,4 +109,26 @@ fn print_narration(
         ));
     }
     Ok(0)
+}
+
+/// Prints where the time of each narrated outage went. The longest one is also measured in other runs.
+fn print_outages(
+    scenario: &Scenario,
+    run: &dyn SimulatedRun,
+    lang: Lang,
+    out: &mut impl Write,
+) -> Result<(), CliError> {
+    let (summary, names) = (RunSummary::of(run), scenario.names(lang));
+    let Some(timed) = TimedRun::new(scenario, run, &summary) else { return Ok(()) };
+    let longest = summary.longest_outages(1);
+    for outage in narrated_outages(&summary) {
+        let bar = timed.outage(outage);
+        let range = longest.contains(&outage).then(|| timed.range(outage)?.finish()).flatten();
+        let sentences =
+            [Some(bar.title(lang)), range.map(|range| range.describe(lang)), bar.describe_then(lang)];
+        let sentences = Vec::from_iter(sentences.into_iter().flatten()).join(lang.marks().space);
+        writeln!(out, "\n{:>9.3} ms  {sentences}", bar.from.as_ms())?;
+        writeln!(out, "{:14}{}", "", names.apply(&bar.describe_parts(lang)))?;
+    }
+    Ok(())
 }

@@ -98,8 +98,8 @@ pub struct TimeBar {
 /// A simulated run with its scenario and summary, from which time bars are read.
 #[derive(Clone, Copy)]
 pub struct TimedRun<'a> {
-    scenario: &'a Scenario,
-    run: &'a dyn SimulatedRun,
+    pub(crate) scenario: &'a Scenario,
+    pub(crate) run: &'a dyn SimulatedRun,
     summary: &'a RunSummary,
 }
 
@@ -155,6 +155,27 @@ impl<'a> TimedRun<'a> {
                 None => Some((self.write(writes.next()?), None)),
             }
         })
+    }
+
+    /// Returns the bar of the outage at the time `at`, or else of the last write sent by then. Without a time, returns
+    /// the bar of the longest outage, or else of the last write that ended.
+    #[must_use]
+    pub fn bar_at(self, at: Option<Time>) -> Option<(TimeBar, Option<&'a Outage>)> {
+        let outages = self.summary.outages.iter().rev().filter(|outage| !outage.is_placeholder());
+        let outage = outages
+            .filter(|outage| at.is_none_or(|at| outage.covers(at)))
+            .max_by_key(|outage| outage.length());
+        let sent = self
+            .summary
+            .requests
+            .iter()
+            .filter(|one| one.is_write() && at.is_none_or(|at| one.operation.called <= at));
+        match outage {
+            Some(outage) => Some((self.outage(outage), Some(outage))),
+            None => {
+                Some((self.write(sent.max_by_key(|one| at.is_some() || one.ended_at().is_some())?), None))
+            }
+        }
     }
 
     /// Returns the parts from `from` to the end of a write.

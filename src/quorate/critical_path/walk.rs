@@ -219,9 +219,11 @@ fn unlinked_stretches(outages: &[&Outage], from: Time, until: Time, end: Option<
             covered = at;
         }
     };
-    for (start, end, cause) in outages.iter().flat_map(|outage| outage.merged_periods()) {
-        extend_to(start, None);
-        extend_to(end, Some(cause));
+    for outage in outages {
+        extend_to(outage.start_time(), None);
+        for periods in outage.merged_periods().chunk_by(|one, next| one.2.id() == next.2.id()) {
+            extend_to(periods[periods.len() - 1].1, Some(periods[0].2));
+        }
     }
     extend_to(until, None);
     stretches

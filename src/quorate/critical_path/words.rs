@@ -81,13 +81,15 @@ impl<'a> TimedRun<'a> {
     /// Names an answer by its sender, and any other message by its receiver.
     fn name_message(self, link: Link) -> Option<LocalizedText> {
         let sent = self.send_record(link)?;
-        let spec = self.run.spec().messages.get(usize::from(sent.sends()?.code))?;
-        let previous = self.run.trace().links(link.cause).find(|own| own.input != InputKind::DiskWrite);
-        let asker = previous.and_then(|previous| self.send_record(previous)).map(|request| request.node);
-        let is_answer = match spec.tone {
-            MessageTone::Yes | MessageTone::No => true,
-            MessageTone::Plain | MessageTone::Routine => asker == Some(sent.peer) && asker != Some(sent.node),
+        let spec_of = |sent: &Record| self.run.spec().messages.get(usize::from(sent.sends()?.code));
+        let is_vote = |sent: &Record| {
+            spec_of(sent).is_some_and(|spec| matches!(spec.tone, MessageTone::Yes | MessageTone::No))
         };
+        let previous = self.run.trace().links(link.cause).find(|own| own.input != InputKind::DiskWrite);
+        let request =
+            previous.and_then(|previous| self.send_record(previous)).filter(|previous| !is_vote(previous));
+        let is_answer = is_vote(sent) || request.is_some_and(|request| request.node == sent.peer);
+        let message = spec_of(sent)?.name;
         let (other, node) = if is_answer { (sent.peer, sent.node) } else { (sent.node, sent.peer) };
         let site_of = |node: NodeId| self.scenario.sites.iter().find(|site| site.nodes.contains(node));
         let node = match site_of(node).filter(|site| !site.nodes.contains(other)) {
@@ -95,8 +97,8 @@ impl<'a> TimedRun<'a> {
             None => LocalizedText::each(|_| node.to_string()),
         };
         Some(match is_answer {
-            true => words!("{message} from {node}", message = spec.name, node),
-            false => words!("{message} to {node}", message = spec.name, node),
+            true => words!("{message} from {node}", message, node),
+            false => words!("{message} to {node}", message, node),
         })
     }
 

@@ -16,6 +16,7 @@
 //! | the still that stands in for an embed or a figure | `poster` |
 //! | a figure's bar and taps, and a figure as one HTML file | `figure` |
 //! | a story as a loop or as panels | `story` |
+//! | where the time of a write or an outage went | `time_bar` |
 //! | text below a diagram | `caption` |
 
 crate::model::translations!(crate::draw);
@@ -36,6 +37,7 @@ mod stage;
 mod story;
 mod stylesheet;
 mod svg;
+mod time_bar;
 
 pub(crate) use lane_decorations::AXIS_HEIGHT_PX;
 pub use lane_decorations::{
@@ -53,3 +55,4 @@ pub use stage::{
 pub use stage::{CrashPosition, FigureSamples, SequenceDrawing, SequenceExcerpt, StillSequence};
 pub use svg::Theme;
 pub(crate) use svg::escape_xml;
+pub use time_bar::TimeDrawing;

@@ -39,6 +39,8 @@ pub enum PictureContent {
     Lanes,
     /// The diagram with the lanes below it.
     Both,
+    /// The time bar of a write or an outage.
+    Time,
 }
 
 /// The options for rendering a run as an SVG image.

@@ -26,6 +26,9 @@ impl Picture {
         view: Option<View>,
         excerpt: SequenceExcerpt,
     ) -> String {
+        if self.show == PictureContent::Time {
+            return self.draw_time_bar(scenario, run, at);
+        }
         if view == Some(View::Sequence) {
             let (still, sentence) =
                 StillSequence::with_sentence(&Figure::still_sequence(scenario, at), scenario, run, excerpt);
@@ -63,6 +66,9 @@ impl Picture {
         figure: &Figure,
         sentence: &str,
     ) -> String {
+        if self.show == PictureContent::Time {
+            return self.draw_time_bar(scenario, run, figure.moment());
+        }
         let still = (figure.view() == View::Sequence).then(|| {
             let mut still = StillSequence::new(figure, scenario, run, about, excerpt);
             still.samples = FigureSamples::new(figure, excerpt).map(Rc::new);

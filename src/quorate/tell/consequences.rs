@@ -5,7 +5,6 @@
 use super::{NARRATIONS_PER_EVENT_KIND, NarrationStep, NarrationSubject};
 use crate::cause::{Reason, RunExplainer, outage_reason};
 use crate::check::ServiceStatus;
-use crate::critical_path::TimedRun;
 use crate::model::{Lang, NoticeLevel, OutageCause, Time, said};
 use crate::scenario::Scenario;
 use crate::sim::{FaultKind, Record, RecordDetail, RecordFilter, RecordKind, SimulatedRun};
@@ -156,7 +155,7 @@ fn describe_recovery(outage: &Outage, run: &dyn SimulatedRun, lang: Lang) -> Str
 }
 
 /// Returns the longest outages, and any outages that last until the end of the run.
-fn narrated_outages(summary: &RunSummary) -> Vec<&Outage> {
+pub(crate) fn narrated_outages(summary: &RunSummary) -> Vec<&Outage> {
     let mut outages = summary.longest_outages(NARRATED_EVENTS_MAX);
     outages.retain(|outage| outage.end_event.is_some());
     outages.extend(
@@ -234,9 +233,6 @@ pub(super) fn extend_caption(
             details.extend(reason.map(|reason| sentence(reason.clause(lang), lang)));
         } else if outage.end_event == Some(event) {
             text.push(describe_recovery(outage, run, lang));
-            let parts =
-                TimedRun::new(scenario, run, &summary).map(|run| run.outage(outage).describe_parts(lang));
-            details.extend(parts.map(|parts| said!(lang, "Where the time went: {parts}.", parts)));
         }
     }
     let lost = narrated_lost_writes(&summary).filter(|write| {

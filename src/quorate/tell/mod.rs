@@ -22,6 +22,8 @@ mod why;
 
 pub use crate::wording::first_sentence;
 pub use causes::{CausalStep, causes};
+#[cfg(feature = "cli")]
+pub(crate) use consequences::narrated_outages;
 pub use failure::{faulty_event, faulty_event_and_line, register_script_failure_narrator};
 pub use pace::{Reader, reading_ms};
 pub(crate) use pace::{current_position, fast_forward_speed, replayed_events_max, slowdown_start};

@@ -1,7 +1,7 @@
 //! Tracks the roles and links in a run to determine whether a shard could acknowledge a write at a given time.
 
 use super::SummaryWindow;
-use crate::model::{NodeId, NodeSet, OutageCause, Rule, Span, Time, WritePath};
+use crate::model::{NodeId, NodeSet, OnDemandRecovery, OutageCause, Rule, Span, Time, WritePath};
 use crate::sim::{
     ActiveFaults, Reachability, Record, RecordDetail, RecordKind, SimulatedRun, WritePathChange,
 };
@@ -218,12 +218,19 @@ impl<'a> Connectivity<'a> {
         })
     }
 
-    /// Returns whether a shard's outage would end by a failover that only begins once a write waits.
-    pub(super) fn awaits_write(&self, shard: NodeSet) -> bool {
-        let healthy = NodeSet::full(self.nodes.len()).minus(self.faults.stalled_disks());
-        shard.iter().any(|node| self.nodes[node.index()].path.fails_over_on_demand)
-            && (matches!(self.outage_cause(shard), Some(OutageCause::BlockedOnCoordinator(_)))
-                || self.survives_with(healthy, &[shard]))
+    /// Returns the timeout after which a shard recovers from its outage, if that only begins once a write waits.
+    pub(super) fn on_demand_timeout(&self, shard: NodeSet) -> Option<Span> {
+        let (cause, healthy) = (self.outage_cause(shard)?, shard.minus(self.faults.stalled_disks()));
+        match shard.iter().find_map(|node| self.nodes[node.index()].path.on_demand)? {
+            OnDemandRecovery::Failover(timeout) => {
+                let has_successor = matches!(cause, OutageCause::BlockedOnCoordinator(_))
+                    || self.survives_with(healthy, &[shard]);
+                has_successor.then_some(timeout)
+            }
+            OnDemandRecovery::Fallback(timeout) => {
+                matches!(cause, OutageCause::WaitingForReplica(_)).then_some(timeout)
+            }
+        }
     }
 
     /// Returns how many more crashes the cluster [survives](Self::survives_with), whichever nodes they hit. Returns
@@ -441,6 +448,7 @@ fn least_severe_blocker(blockers: impl Iterator<Item = Option<OutageCause>>) -> 
         | OutageCause::ShardsDisconnected
         | OutageCause::SlowLinks(_)
         | OutageCause::LossyLinks(_)
+        | OutageCause::Recovering
         | OutageCause::Other => (2, 0),
     };
     blockers.collect::<Option<Vec<_>>>()?.into_iter().min_by_key(distance)

@@ -24,6 +24,7 @@ mod recent;
 mod requests;
 mod role_periods;
 mod summary;
+mod waiting_writes;
 mod window;
 mod worst_moment;
 

@@ -2,10 +2,11 @@
 //!
 //! Outages are inferred from the roles, the faults and each node's `WritePath`, so they can be found without any
 //! clients. However, the client history takes precedence. A successful write rules out an outage, and repeatedly
-//! failing writes reveal outages that connectivity does not explain.
+//! failing writes reveal outages that connectivity does not explain. `waiting_writes` and `abandoned_locks` make further
+//! corrections.
 
 use super::connectivity::Connectivity;
-use super::{RequestStatus, RequestSummary, RolePeriod, SummaryWindow, abandoned_locks};
+use super::{RequestStatus, RequestSummary, RolePeriod, SummaryWindow, abandoned_locks, waiting_writes};
 use crate::check::{ServiceStatus, shards, writes_end_time};
 use crate::model::{NodeSet, OutageCause, Span, Time};
 use crate::sim::{ClientPlan, Fault, Operation, Record, RecordFilter, RecordKind, SimulatedRun};
@@ -152,10 +153,10 @@ impl Outage {
         Some(Self { shard: self.shard, phases, until, end_event, is_ended_by_event })
     }
 
-    /// Returns the parts of the outage that none of `others` covers. They must be sorted by start time.
-    fn outside(&self, others: &[Self], run: &dyn SimulatedRun) -> Vec<Self> {
-        let starts = [Time(0)].into_iter().chain(others.iter().map(|other| other.until));
-        let ends = others.iter().map(Self::start_time).chain([self.until]);
+    /// Returns the parts of the outage outside the given intervals, which must be sorted.
+    fn outside(&self, intervals: &[(Time, Time)], run: &dyn SimulatedRun) -> Vec<Self> {
+        let starts = [Time(0)].into_iter().chain(intervals.iter().map(|(_, until)| *until));
+        let ends = intervals.iter().map(|(from, _)| *from).chain([self.until]);
         starts.zip(ends).filter_map(|(from, until)| self.clipped_to(from, until, run)).collect()
     }
 }
@@ -198,7 +199,7 @@ pub(super) fn find_outages(
             run,
         ))
     };
-    let is_on_demand = window.write_paths(run).any(|change| change.path.fails_over_on_demand);
+    let is_on_demand = window.write_paths(run).any(|change| change.path.on_demand.is_some());
     let outages_by_shard = infer_from_connectivity(run, window, &shards, needs_leader);
     for (index, inferred) in outages_by_shard.iter().enumerate() {
         let writes = Vec::from_iter(requests.iter().filter(|one| one.writes_to(shards[index], &shards)));
@@ -206,15 +207,23 @@ pub(super) fn find_outages(
         let known = inferred
             .iter()
             .filter_map(|outage| without_startup(outage, run, is_stuck).or_else(|| slow_start(outage)));
-        let known = known.filter_map(|outage| {
-            let is_permanent = is_stuck && outage.end_event.is_none();
-            let awaits_write =
-                is_on_demand && !is_permanent && state(outage.start_time()).awaits_write(outage.shard);
-            if awaits_write { without_idle_time(outage, &writes, run) } else { Some(outage) }
-        });
-        let mut known = Vec::from_iter(known);
-        for outage in abandoned_locks::find_outages(run, lock_holders, shards[index], &state) {
-            known.extend(outage.outside(&known, run));
+        let without_idle_times =
+            |outage: Outage| match is_on_demand && !(is_stuck && outage.end_event.is_none()) {
+                true => outage.outside(&waiting_writes::idle_times(&outage, &writes, run, &state), run),
+                false => vec![outage],
+            };
+        let mut known = Vec::from_iter(known.flat_map(without_idle_times));
+        // A lock request waits for timers whenever the lock is held.
+        let further = match lock_holders.is_empty() {
+            true => known
+                .iter()
+                .filter_map(|outage| waiting_writes::recovery_after(outage, &writes, run))
+                .collect(),
+            false => abandoned_locks::find_outages(run, lock_holders, shards[index], &state),
+        };
+        for outage in further {
+            let covered = Vec::from_iter(known.iter().map(|known| (known.start_time(), known.until)));
+            known.extend(outage.outside(&covered, run));
             known.sort_by_cached_key(|outage| outage.start_time().0);
         }
         let mut own: Vec<Outage> = known
@@ -269,21 +278,6 @@ fn placeholder_outage(run: &dyn SimulatedRun, state: &Connectivity, shards: &[No
     let hindered = || (shards[0], state.degradation_cause(shards).unwrap_or(OutageCause::Other));
     let (shard, cause) = lacking.unwrap_or_else(hindered);
     Outage::from_failed_requests(shard, (Time(end.0 - PLACEHOLDER_OUTAGE_LENGTH.0), end), cause, run)
-}
-
-/// Removes the idle time from the start of an outage whose failover only begins once a write waits. Otherwise, the outage
-/// would be as long as the clients stay silent. A write that follows within one timeout leaves the outage whole.
-fn without_idle_time(outage: Outage, writes: &[&RequestSummary], run: &dyn SimulatedRun) -> Option<Outage> {
-    let start = outage.start_time();
-    let waiting =
-        writes.iter().find(|one| one.ended_at().is_none_or(|at| at > start + run.plan().round_trip()));
-    let next_cause = outage.merged_periods().get(1).map(|(from, ..)| *from);
-    let from = waiting.map(|one| one.operation.called).into_iter().chain(next_cause).min()?;
-    if from.0 <= start.0 + run.patience().0 / 4 {
-        Some(outage)
-    } else {
-        outage.clipped_to(from, outage.until, run)
-    }
 }
 
 /// Returns, for each shard, the intervals in which every node's write path is blocked, including start-up.

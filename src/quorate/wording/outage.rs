@@ -56,6 +56,7 @@ pub fn cause(cause: OutageCause, lang: Lang) -> String {
         OutageCause::DiskStalled(stalled) => {
             fault::states(&Vec::from_iter(stalled.iter().map(ImpairmentKind::DiskStalled)), lang).concat()
         }
+        OutageCause::Recovering => said!(lang, "the nodes have not recovered from the fault yet"),
         OutageCause::Other => said!(lang, "requests fail for an unknown reason"),
     }
 }
@@ -79,6 +80,7 @@ fn label_and_numbers(cause: OutageCause) -> (Text, Option<(u32, u32)>) {
         OutageCause::SlowLinks(_) => (text!("slow links"), None),
         OutageCause::LossyLinks(_) => (text!("message loss"), None),
         OutageCause::DiskStalled(_) => (text!("stalled disk"), None),
+        OutageCause::Recovering => (text!("recovering"), None),
         OutageCause::Other => (text!("requests fail"), None),
     }
 }

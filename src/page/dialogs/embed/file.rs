@@ -31,8 +31,14 @@ later! {
 
 /// Draws the file, unless `wanted` is dropped first.
 async fn draw(figure: Figure, lang: Lang, wanted: Weak<Drawn>) -> Option<(String, String)> {
-    let options =
-        FigureFileOptions { label: "", edits: "", excerpt: Default::default(), theme: Theme::Auto, lang };
+    let options = FigureFileOptions {
+        label: "",
+        edits: "",
+        excerpt: Default::default(),
+        shows_time: false,
+        theme: Theme::Auto,
+        lang,
+    };
     let mut file = FigureFile::new(&figure, options);
     let text =
         run_time_sliced(|| if wanted.strong_count() > 0 { file.advance().map(Some) } else { Some(None) })

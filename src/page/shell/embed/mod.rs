@@ -95,7 +95,8 @@ fn query_error(lang: Lang) -> Option<String> {
     if let Some(asked) = query.get("since").filter(|_| sequence_excerpt().since.is_none()) {
         return Some(localize(words::EMBED_SINCE, lang, &[("asked", &asked)]));
     }
-    let views = EmbedView::ALL.map(EmbedView::name);
+    let views = EmbedView::ALL.into_iter().filter(|view| *view != EmbedView::Time || query.has("vary"));
+    let views = Vec::from_iter(views.map(EmbedView::name));
     let known: [(&str, Option<String>, &[&str]); 6] = [
         (
             "open",

@@ -669,7 +669,7 @@ fn desired_frame_size(asked: UrlOptions, nodes: usize, sequence: i32) -> (i32, i
         (Some(EmbedView::Sequence), _) if sequence > 0 => {
             return (width, height - element_height(".pic-field") + sequence + 1);
         }
-        (Some(EmbedView::Diagram | EmbedView::Quorums | EmbedView::Sequence), _) => {
+        (Some(EmbedView::Diagram | EmbedView::Quorums | EmbedView::Sequence | EmbedView::Time), _) => {
             caption + stage + transport
         }
         (Some(EmbedView::Timeline), _) => lanes + transport,

@@ -26,7 +26,8 @@ use super::replica::Replica;
 use super::shipping::{self, Shared};
 use crate::model::picture::{Card, Layout};
 use crate::model::{
-    self, Command, Input, Inspection, Key, LocalTime, NodeId, Outcome, Protocol, Setup, Span, Spec, WritePath,
+    self, Command, Input, Inspection, Key, LocalTime, NodeId, OnDemandRecovery, Outcome, Protocol, Setup,
+    Span, Spec, WritePath,
 };
 use spec::{Leads, Message, Office, SPEC, Set, Timer, WaitPoint, WhoLeads, Why};
 
@@ -140,7 +141,8 @@ impl Protocol for MySql {
     fn write_path(&self, config: &Config<Set>, me: NodeId, _key: Key, _now: LocalTime) -> WritePath {
         let copies =
             if self.is_semi_sync_active(&config.settings) { config.settings.replicas as usize } else { 0 };
-        self.replica.write_path(config.other_servers(me), copies)
+        let on_demand = Some(OnDemandRecovery::Fallback(config.settings.timeout));
+        WritePath { on_demand, ..self.replica.write_path(config.other_servers(me), copies) }
     }
 
     fn inspect(&self) -> Inspection<'_> {

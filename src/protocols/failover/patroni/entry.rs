@@ -41,7 +41,7 @@ impl Listed for Patroni {
         conditions: Some(unmet_condition),
         failover_duration: Some(|settings| {
             let set = Set::effective(settings);
-            Span(set.ttl.0 + set.loop_wait.0)
+            Span(set.ttl.0 + 2 * set.loop_wait.0)
         }),
         setup_warning: Some(setup_warning),
         ignored_setup: Some(|setup| too_few_nodes_warning(setup).or_else(|| ignored_weights_warning(setup))),

@@ -11,6 +11,9 @@
 //! `local`, and the `remote_` levels as `on`. A standby that restarts in failsafe mode waits for the store, whereas
 //! the real one follows the primary that pings it.
 //!
+//! The standbys' loops are out of step, and each notices an expired lease in its next loop, as in Pigsty's table of
+//! failover times. Real Patroni also watches the leader key, which can save up to one `loop_wait`.
+//!
 //! The agent renews the lease while the database's disk is stalled, so writes hang and nothing fails over (patroni#1331).
 //!
 //! # References

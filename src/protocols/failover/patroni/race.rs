@@ -15,6 +15,9 @@ pub(super) struct LeaderRace {
     answers: BTreeMap<NodeId, Status>,
 }
 
+/// The fixed timeout with which Patroni asks another member for its position. Scaled-down settings shorten it.
+const PROBE_TIMEOUT: Span = Span::ms(2_000);
+
 impl Member {
     /// Returns whether the member lags the leader's published position by more than `maximum_lag_on_failover`.
     pub(crate) fn is_far_behind(&self, config: &Config<Set>) -> bool {
@@ -50,7 +53,7 @@ impl Member {
             let set = &ctx.config.settings;
             ctx.because(Why::ComparePositions {});
             ctx.broadcast(probed_members, Probe { keys: self.cached_etcd_keys() });
-            ctx.set_timer(Timer::Race, set.loop_wait.min(Span(set.retry_timeout.0 / 2)));
+            ctx.set_timer(Timer::Race, set.loop_wait.min(Span(set.retry_timeout.0 / 2)).min(PROBE_TIMEOUT));
             self.leader_race = Some(LeaderRace { probed_members, answers: BTreeMap::new() });
         }
     }

@@ -32,7 +32,10 @@ impl EtcdStore {
 
     pub(crate) fn on_timer(&mut self, ctx: &mut StepContext<'_>, timer: Timer) {
         match self.keys().leader().filter(|_| timer == Timer::Lease) {
-            Some(leader) => self.end_lease(ctx, leader, self.keys().leader_wal_position),
+            // Each standby finds out in its next loop.
+            Some(leader) => {
+                self.end_lease(ctx, leader, self.keys().leader_wal_position, NodeSet::only(leader))
+            }
             None => ctx.because(Shared::IgnoredTimer {}),
         }
     }
@@ -47,7 +50,7 @@ impl EtcdStore {
                 self.on_acquire(ctx, from, &request);
             }
             Message::Release(release) if leads && release.epoch == keys.epoch => {
-                self.end_lease(ctx, from, release.position)
+                self.end_lease(ctx, from, release.position, ctx.config.servers)
             }
             Message::Failover(_) if leads && keys.failover_candidate.is_some() => {
                 ctx.because(Why::ShowKeys { to: from });
@@ -113,14 +116,16 @@ impl EtcdStore {
         ctx.send(leader, View { keys: self.keys(), renewed: Some(request.sent), is_granted: true });
     }
 
-    fn end_lease(&mut self, ctx: &mut StepContext<'_>, leader: NodeId, leader_wal_position: u64) {
+    fn end_lease(
+        &mut self,
+        ctx: &mut StepContext<'_>,
+        leader: NodeId,
+        leader_wal_position: u64,
+        watchers: NodeSet,
+    ) {
         ctx.because(Why::EndLease { leader });
         ctx.cancel_timer(Timer::Lease);
-        self.publish_keys(
-            ctx,
-            EtcdKeys { is_leased: false, leader_wal_position, ..self.keys() },
-            ctx.config.servers,
-        );
+        self.publish_keys(ctx, EtcdKeys { is_leased: false, leader_wal_position, ..self.keys() }, watchers);
     }
 
     /// Persists the next revision of the keys and notifies `watchers`.

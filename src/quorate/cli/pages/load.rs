@@ -18,8 +18,8 @@ use std::path::{Component, Path, PathBuf};
 
 /// The attributes that have a fixed set of valid values, with those values.
 const ATTRIBUTE_CHOICES: [(&str, &[&str]); 5] = [
-    ("open", &["watch", "workbench", "present", "stage", "lanes", "split", "sequence", "quorums"]),
-    ("view", &["split", "stage", "lanes", "sequence", "quorums"]),
+    ("open", &["watch", "workbench", "present", "stage", "lanes", "split", "sequence", "quorums", "time"]),
+    ("view", &["split", "stage", "lanes", "sequence", "quorums", "time"]),
     ("controls", &["full", "play", "none"]),
     ("load", &["click", "visible", "now"]),
     ("theme", &["host", "light", "dark", "auto"]),
@@ -182,7 +182,12 @@ pub(crate) fn build_figure(
         let message = said!(lang, "`autoplay` applies only to figures. Add `vary`, or remove `autoplay`.");
         return Some(Err(EmbeddedRunError { offset: autoplay.offset, message }));
     }
-    let (vary, open) = (get("vary")?, get("open").or_else(|| get("view")));
+    let open = get("open").or_else(|| get("view"));
+    if let (Some(open), None) = (open.filter(|open| open.value == "time"), get("vary")) {
+        let message = said!(lang, "Only figures show the time bar alone. Add `vary`, which may be `none`.");
+        return Some(Err(EmbeddedRunError { offset: open.offset, message }));
+    }
+    let vary = get("vary")?;
     if is_live(attributes) {
         let message = said!(lang, "`live` does not apply to figures. Remove either `live` or `vary`.");
         return Some(Err(EmbeddedRunError { offset: vary.offset, message }));

@@ -8,7 +8,7 @@ use super::{TappedNodes, TappedPicture, bar};
 use crate::draw::poster::frame_at;
 use crate::draw::svg::escape_xml;
 use crate::draw::{
-    ClusterDiagram, DiagramInput, FigureSamples, SequenceExcerpt, Shape, StillSequence, Theme,
+    ClusterDiagram, DiagramInput, FigureSamples, SequenceExcerpt, Shape, StillSequence, Theme, TimeDrawing,
 };
 use crate::figure::{Figure, OutcomeBarSearch, OutcomeBarSegment, QuorumPicture, evenly_spaced};
 use crate::model::{Lang, NodeSet};
@@ -39,6 +39,8 @@ pub struct FigureFileOptions<'a> {
     pub edits: &'a str,
     /// The part of the run that a sequence diagram shows.
     pub excerpt: SequenceExcerpt<'a>,
+    /// Whether the figure shows a time bar instead of a diagram.
+    pub shows_time: bool,
     /// The colour scheme, unless a page that embeds the file chooses one.
     pub theme: Theme,
     /// The language of the texts.
@@ -159,6 +161,12 @@ impl<'a> FigureFile<'a> {
                 match (&mut still, &tapped) {
                     (Some(still), _) => self.draw_sequence(still, size, &sight),
                     (None, Some(tapped)) => draw_tappable(&sight, tapped, taps, &quorums),
+                    (None, None) if self.options.shows_time => {
+                        let drawing = TimeDrawing::new(&scenario, &*run, figure.moment(), sight.size, lang);
+                        svg(sight.size, vec![drawing.shape])
+                            .with("role", "img")
+                            .with("aria-label", drawing.description)
+                    }
                     (None, None) => draw_scene(&sight),
                 }
             });

@@ -127,7 +127,7 @@ fn control(figure: &Figure, count: usize, lang: Lang) -> String {
 fn unstyled_picture(file: &FigureFile, first: &DrawnState) -> String {
     let lang = file.options.lang;
     let picture = Picture {
-        show: PictureContent::Watch,
+        show: if file.options.shows_time { PictureContent::Time } else { PictureContent::Watch },
         theme: Theme::Light,
         lang,
         width: UNSTYLED_WIDTH_PX,
@@ -179,7 +179,7 @@ pub(super) fn document(file: &FigureFile) -> String {
         styles = String::from_iter(STYLESHEET_SOURCES.into_iter().chain(FIGURE_STYLES)),
         unstyled = unstyled_picture(file, first),
         sequence = flag(figure.view() == View::Sequence, " is-sequence"),
-        no_play = flag(figure.view() == View::Quorums, " hidden"),
+        no_play = flag(figure.view() == View::Quorums || file.options.shows_time, " hidden"),
         no_control = flag(count == 0, " hidden"),
         unused = flag(first.hint.is_none() && !figure.has_caption_text(), " is-unused"),
         play = said!(lang, "Play"),
