@@ -149,7 +149,8 @@ fn under_a_partition_the_comparison_shows_what_each_gives_up() {
     let of = |id: &str| comparison.rows().iter().find(|row| row.entry.spec.id == id)?.figures.as_ref();
     let raft = of("raft").expect("it is there");
     assert!(raft.refused > 5 && raft.stale == 0 && raft.lost == Some(0), "{raft:?}");
-    assert!(raft.unavailable_us > 900_000, "{raft:?}");
+    // The majority serves throughout the partition, so the only outage is the election after it heals.
+    assert_eq!((raft.unavailable_us, raft.outages.len(), raft.timed_out), (189_063, 1, 2), "{raft:?}");
     let store = of("version-store").expect("it is there");
     assert!(store.refused == 0 && store.stale > 2 && store.unavailable_us == 0, "{store:?}");
     // A primary that acknowledges a write before any backup has it can lose it: there are two primaries, one

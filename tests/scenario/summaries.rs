@@ -211,6 +211,9 @@ fn each_outage_has_its_cause_and_needs_no_client() {
     let in_both = RunSummary::of(&*Run::of(find("raft/in-both").expect("a scenario")).cluster);
     assert_eq!(outages(&in_both), [(330, 517, "no-leader")]);
     let two = json!([{"crash": "S2", "from": 500}, {"crash": "S3", "from": 500}]);
+    // With a short timeout, the first write would make the source continue without its replica.
+    let mut patient = mysql(json!({"crash": "S2", "from": 500}));
+    patient["settings"]["rpl_semi_sync_source_timeout"] = json!("60s");
     for (mut document, cause) in [
         (json!({"protocol": "raft", "weights": [3, 1, 1], "faults": crashes(&["S1"], 800)}), "no-quorum"),
         (json!({"protocol": "dynamic-voting", "nodes": 3, "faults": two}), "no-quorum"),
@@ -218,7 +221,7 @@ fn each_outage_has_its_cause_and_needs_no_client() {
             json!({"protocol": "two-phase-commit", "nodes": 3, "faults": crashes(&["S1"], 800)}),
             "blocked-on-coordinator",
         ),
-        (mysql(json!({"crash": "S2", "from": 500})), "waiting-for-replica"),
+        (patient, "waiting-for-replica"),
         (mysql(json!({"crash": "S1", "from": 500})), "no-leader"),
         (kafka(two.clone(), 2), "too-few-in-sync-replicas"),
         (patroni(crashes(&["S4"], 800)), "controller-unreachable"),

@@ -196,8 +196,7 @@ fn each_turn_of_a_dead_tendermint_proposer_is_an_outage() {
 #[test]
 fn idle_time_before_a_recovery_that_needs_a_write_is_no_outage() {
     let etcd = json!({"protocol": "raft", "leader": "S1", "settings": {"stalled-leader": "replaced"}});
-    let mysql =
-        json!({"protocol": "mysql-semisync", "nodes": 2, "settings": {"rpl_semi_sync_source_timeout": 300}});
+    let mysql = json!({"protocol": "mysql-semisync", "nodes": 2, "settings": {"rpl_semi_sync_source_enabled": true, "rpl_semi_sync_source_timeout": 300}});
     let pbft = json!({"protocol": "pbft", "nodes": 4});
     for (mut document, fault, node) in
         [(etcd, "disk_stall", "S1"), (mysql, "crash", "S2"), (pbft, "pause", "S1")]

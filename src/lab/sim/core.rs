@@ -82,8 +82,10 @@ pub(super) enum SimEvent {
     },
 }
 
-/// The inter-node link that a message crosses when its client is co-located with another node.
+/// The inter-node link that a message crosses when its client is co-located with another node. It is packed,
+/// because every queued event has the size of the largest one.
 #[derive(Clone, Copy, Debug, Default)]
+#[repr(Rust, packed)]
 pub(super) struct ClientLinkHop {
     pub(super) delay_us: u32,
     /// Whether the link was cut when the message was sent.

@@ -23,8 +23,9 @@ refused      rejections, writes that lost to another value, and client timeouts
 stale        reads that returned an outdated value
 lost         acknowledged writes that are not on any disk or that the cluster
              discarded (- if the protocol does not expose where it stores writes)
-unavailable  time spent waiting for requests that exceeded the client's timeout
-latency      write latency: median / 95th percentile
+unavailable  the sum of the outages
+latency      write latency: median / 95th percentile. A write that never got a
+             reply counts until the end of the run, and ≥ marks a lower bound
 trips        median number of round trips between nodes to complete a write
 messages     messages between nodes + messages between clients and nodes
 bytes        estimated traffic between nodes: 16 bytes per message and

@@ -86,9 +86,12 @@ impl TimedRun<'_> {
             for index in 1..=RUNS_MAX {
                 // The fractions of the golden ratio's multiples spread evenly, however many are used.
                 let delay = Span(window * (index * 618 % 1_000) / 1_000);
-                let mut run = postponed(&scenario, at, delay).run();
-                simulate_until(&mut *run, *reseed_times.last()?).await?;
-                run.head()?.reseed(scenario.seed.wrapping_add(index));
+                let (seed, reseed_time) = (scenario.seed.wrapping_add(index), *reseed_times.last()?);
+                // Nodes draw their first timers before the first step.
+                let first_seed = if reseed_time == Time(0) { seed } else { scenario.seed };
+                let mut run = Scenario { seed: first_seed, ..postponed(&scenario, at, delay) }.run();
+                simulate_until(&mut *run, reseed_time).await?;
+                run.head()?.reseed(seed);
                 match sample(&mut *run, Failure { at: at + delay, ..failure }, place, until - at).await {
                     Some(sample) => samples.push(sample),
                     None if reseed_times.len() > 1 => _ = reseed_times.pop(),

@@ -77,7 +77,7 @@ impl TimedRun<'_> {
         let (linked, root) = self.follow_links(repair.map_or(from, |(at, _)| at), until, end);
         let linked_from = linked.first().map_or(until, |first| first.from);
         let root = repair.filter(|(at, _)| *at == linked_from).map(|(_, event)| event).or(root);
-        let linked = self.split_at_deadlines(merge_repeats(self.merge_failed_elections(linked)));
+        let linked = self.split_at_deadlines(&merge_repeats(self.merge_failed_elections(linked)));
         let stretches = unlinked_stretches(outages, from, linked_from, root).into_iter().chain(linked);
         stretches.filter(|stretch| stretch.from < stretch.until).map(|stretch| self.part(stretch)).collect()
     }
@@ -173,22 +173,25 @@ impl TimedRun<'_> {
         .collect()
     }
 
-    /// Names a timer's stretch after the deadline that it polls, up to the last event that applies one of its rules.
-    fn split_at_deadlines(self, stretches: Vec<Stretch>) -> Vec<Stretch> {
+    /// Names a timer's stretch after the deadline that it polls, up to the last event that applies one of its rules. The
+    /// deadline may also pass at another node while the last poll is on its way there.
+    fn split_at_deadlines(self, stretches: &[Stretch]) -> Vec<Stretch> {
         let (trace, spec) = (self.run.trace(), self.run.spec());
-        let deadline_of = |stretch: &Stretch| {
+        let split = |index: usize| {
+            let (stretch, poll) =
+                (stretches[index], stretches.get(index + 1).filter(|next| next.is_transit()));
             let deadline = spec.timers.get(usize::from(stretch.timer()?.1))?.polls?;
             let rules = Vec::from_iter(spec.rules.iter().map(|rule| deadline.rules.contains(&rule.name)));
-            let last =
-                *trace.select(trace.after(stretch.from)..trace.after(stretch.until), &[], &rules).last()?;
-            let (until, event) = (trace.records()[last].at(), Some(trace.event_of(last)));
-            Some(Stretch::new(Wait::Deadline(deadline), stretch.from, until, event))
+            let records = trace.after(stretch.from)..trace.after(poll.unwrap_or(&stretch).until);
+            let last = trace.select(records, &[], &rules).pop()?;
+            let until = trace.records()[last].at().min(stretch.until);
+            let event = if until < stretch.until { Some(trace.event_of(last)) } else { stretch.event };
+            let rest = Stretch { from: until, count: 1, ..stretch };
+            Some(vec![Stretch::new(Wait::Deadline(deadline), stretch.from, until, event), rest])
         };
-        let split = |stretch: Stretch| match deadline_of(&stretch) {
-            Some(deadline) => vec![deadline, Stretch { from: deadline.until, count: 1, ..stretch }],
-            None => vec![stretch],
-        };
-        stretches.into_iter().flat_map(split).collect()
+        (0..stretches.len())
+            .flat_map(|index| split(index).unwrap_or_else(|| vec![stretches[index]]))
+            .collect()
     }
 }
 

@@ -5,7 +5,7 @@ use crate::catalogue::Problem;
 use crate::model::{NodeId, NodeSet, OutageCause, Span, Time};
 use crate::sim::{Health, NodeFrame, RecordFilter, RecordKind, TimedOutAttempt};
 use crate::verdict::{
-    Connectivity, Impairment, ImpairmentKind, OutagePhase, RequestStatus, RequestSummary, RolePeriod,
+    Connectivity, Impairment, ImpairmentKind, Outage, OutagePhase, RequestStatus, RequestSummary, RolePeriod,
     RunResult,
 };
 
@@ -236,7 +236,12 @@ impl StatusContext<'_> {
     fn last_disruption_time(&self) -> Time {
         let is_past = |at: &Time| *at <= self.frame.at;
         let leader = self.summary.leaders.iter().map(|tenure| tenure.from.0).rfind(is_past);
-        let outage = self.summary.outages.iter().map(|outage| outage.until).filter(is_past);
+        // The write that reveals a recovery phase is sent during it, and its success counts.
+        let end = |outage: &Outage| {
+            let last = outage.phases.last().filter(|last| last.cause == OutageCause::Recovering);
+            last.map_or(outage.until, |last| last.from.0)
+        };
+        let outage = self.summary.outages.iter().map(end).filter(is_past);
         self.past_faults().map(|fault| fault.from).chain(leader).chain(outage).max().unwrap_or_default()
     }
 

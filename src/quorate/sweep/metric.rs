@@ -20,7 +20,7 @@ pub enum SweepMetric {
     Messages,
     /// The estimated size of the messages between nodes.
     Bytes,
-    /// The time without service, in ms.
+    /// The sum of the outages, in ms.
     Unavailable,
 }
 

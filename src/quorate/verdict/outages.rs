@@ -226,6 +226,7 @@ pub(super) fn find_outages(
             known.extend(outage.outside(&covered, run));
             known.sort_by_cached_key(|outage| outage.start_time().0);
         }
+        known.dedup_by(|next, last| last.merge_if_adjacent(next));
         let mut own: Vec<Outage> = known
             .into_iter()
             .flat_map(|outage| split_at_successful_writes(outage, &writes, is_stuck, run))

@@ -17,18 +17,15 @@ pub(super) fn idle_times<'a>(
         let timeout = state(from).on_demand_timeout(outage.shard)?;
         let waiting =
             writes.iter().find(|one| one.ended_at().is_none_or(|at| at > from + run.plan().round_trip()));
-        let is_open = until == outage.until && outage.end_event.is_none();
-        match waiting.map(|one| one.operation.called).filter(|at| *at < until) {
-            Some(at) => (at > from + timeout).then_some((from, at)),
-            // A write would have waited for all of a short period. An open one may still become long.
-            None => (is_open || until > from + timeout).then_some((from, until)),
-        }
+        let idle_until = waiting.map_or(until, |one| one.operation.called.min(until));
+        // A short idle time stays, so that the outage of a cluster in use begins with its fault.
+        (idle_until > from + timeout).then_some((from, idle_until))
     };
     outage.merged_periods().into_iter().filter_map(idle_time).collect()
 }
 
-/// Returns the continuation of an outage if the next write is sent soon after its end, but still has to wait for a node's
-/// timer. Roles and links then look right, but the nodes have yet to reconnect or to notice a restart.
+/// Returns the continuation of an outage if the next write is sent soon after its end, but no write succeeds until a node's
+/// timer fires. Roles and links then look right, but the nodes have yet to reconnect or to notice a restart.
 pub(super) fn recovery_after(
     outage: &Outage,
     writes: &[&RequestSummary],
@@ -53,5 +50,6 @@ pub(super) fn recovery_after(
     let last = timers(next).find(|link| !usual.contains(&link.input))?;
     let phases = vec![OutagePhase { from: (from, outage.end_event?), cause: OutageCause::Recovering }];
     let (until, end_event) = (trace.time_of(last.event)?, Some(last.event));
-    Some(Outage { shard: outage.shard, phases, until, end_event, is_ended_by_event: true })
+    let is_refuted = writes.iter().any(|one| one.succeeded_at().is_some_and(|at| from < at && at <= until));
+    (!is_refuted).then_some(Outage { shard: outage.shard, phases, until, end_event, is_ended_by_event: true })
 }
