@@ -288,7 +288,7 @@ export interface Figures extends Partial<Availability> {
   bytes: number;
   /** Messages in a row from a write's arrival to its answer: two are a round trip. */
   in_a_row: number | null;
-  /** A write that never got a reply counts with its wait until the end of the run. */
+  /** A write that never got a reply counts with the time that its client waited. */
   median_us: number | null;
   p95_us: number | null;
   /** The shortest wait of a write that never got a reply. Percentiles from this value up are lower bounds. */

@@ -92,7 +92,7 @@ fn a_pause_is_told_apart_from_the_message_that_it_holds() {
     let bar = TimedRun::new(&scenario, &*run, &summary).expect("a simulation").write(&summary.requests[0]);
     assert_eq!(
         bar.describe_parts(Lang::En),
-        "no quorum until S2 resumes 40 ms + Appended from S2 10 ms + reply 1 ms"
+        "request 1 ms + AppendEntries to S2 10 ms + S2 is paused 29 ms + Appended from S2 10 ms + reply 1 ms"
     );
 }
 
@@ -120,7 +120,7 @@ fn split_votes_are_failed_elections_and_many_are_folded() {
     });
     let names = BTreeSet::from_iter(names);
     assert!(names.contains("failed election"), "{names:?}");
-    assert!(names.iter().any(|name| name.starts_with("failed election × ")), "{names:?}");
+    assert!(names.iter().any(|name| name.ends_with(" × failed election")), "{names:?}");
 }
 
 #[test]
@@ -150,7 +150,7 @@ fn timers_name_settings_and_rules_that_exist() {
                 spec.id,
                 timer.name
             );
-            if let Some(deadline) = timer.polls {
+            for deadline in timer.polls {
                 let has_rule = spec.rules.iter().any(|rule| deadline.rules.contains(&rule.name));
                 assert!(has_setting(&deadline.setting) && has_rule, "{} {}", spec.id, timer.name);
             }
@@ -219,12 +219,72 @@ fn idle_time_before_a_recovery_that_needs_a_write_is_no_outage() {
 }
 
 #[test]
+fn idle_time_is_only_removed_before_a_recovery_that_waits_for_a_request() {
+    let etcd = |clients: Value, faults: Value| {
+        spans(&outages(
+            json!({"protocol": "raft", "leader": "S1", "nodes": 3, "seed": 4, "duration": 4000, "network": {"delay": 30},
+            "settings": {"stalled-leader": "replaced"}, "clients": clients, "faults": faults}),
+        ))
+    };
+    assert_eq!(
+        etcd(json!([]), json!([{"crash": "S1", "from": 500}])),
+        [(500, 1283)],
+        "an election needs no write"
+    );
+    let faults =
+        json!([{"crash": "S3", "from": 50, "until": 200}, {"disk_stall": "S1", "from": 300, "until": 3300}]);
+    assert_eq!(
+        etcd(json!([{"start": 100, "limit": 1, "target": "S3", "retry": 5000}]), faults),
+        [],
+        "the write was lost"
+    );
+
+    let pbft = |clients: Value, faults: Value| {
+        spans(&outages(
+            json!({"protocol": "pbft", "nodes": 4, "duration": 4000, "network": {"delay": 10}, "clients": clients, "faults": faults}),
+        ))
+    };
+    assert_eq!(
+        pbft(json!([{"start": 100, "reads": 100}]), json!([{"crash": "S1", "from": 500}])),
+        [(500, 781)]
+    );
+    let faults = json!([{"crash": "S1", "from": 100}, {"crash": "S2", "from": 500, "until": 800}]);
+    assert_eq!(pbft(json!([]), faults), [(500, 4000)], "the primary is still dead when the quorum returns");
+
+    let clients =
+        json!([{"start": 100, "limit": 1, "target": "S1"}, {"start": 9000, "limit": 1, "target": "S1"}]);
+    let tendermint = spans(&outages(
+        json!({"protocol": "tendermint", "nodes": 4, "duration": 12000, "network": {"delay": 10},
+        "settings": {"idle": 10000}, "clients": clients, "faults": [{"crash": "S2", "from": 50}]}),
+    ));
+    assert!(matches!(tendermint[..], [(9000.., ..9200)]), "{tendermint:?}");
+}
+
+#[test]
+fn a_short_pause_is_not_blamed_for_other_waits() {
+    let document = |network: Value, start: u64, from: u64| {
+        json!({"protocol": "raft", "seed": 4, "leader": "S1", "nodes": 3, "duration": 1500, "network": network,
+            "settings": {"election": [1000, 2000]}, "clients": [{"start": start, "limit": 1, "target": "S1", "retry": 5000}],
+            "faults": [{"pause": "S1", "from": from, "until": from + 20}]})
+    };
+    assert_eq!(spans(&outages(document(json!({"delay": 10, "loss": 0.1}), 505, 480))), [(480, 500)]);
+    let scenario = scenario(document(json!({"delay": 100}), 400, 550));
+    let run = finished(&scenario);
+    let summary = RunSummary::of(&*run);
+    let bar = TimedRun::new(&scenario, &*run, &summary).expect("a simulation").write(&summary.requests[0]);
+    assert!(bar.parts.iter().all(|part| part.kind != PartKind::Fault), "{bar:?}");
+}
+
+#[test]
 fn a_dead_client_blocks_writes_until_its_lock_is_granted_again() {
     let clients = json!([{"start": 400, "limit": 1, "target": "S4", "retry": 2000}, {"start": 430, "limit": 1, "target": "S5", "retry": 2000}]);
-    let document = json!({"protocol": "lock-service", "weights": [1, 1, 1, 0, 0, 0], "settings": {"work": 160}, "duration": 1750,
+    let mut document = json!({"protocol": "lock-service", "weights": [1, 1, 1, 0, 0, 0], "settings": {"work": 160}, "duration": 1750,
         "network": {"fifo": true}, "clients": clients, "faults": [{"crash": "S4", "from": 500}, {"crash": "S2", "from": 600}]});
     assert_eq!(spans(&outages(document.clone())), [(500, 1277)]);
-    assert_eq!(longest(&main_bar(&scenario(document)).0.parts).setting, Some("lease"));
+    assert_eq!(longest(&main_bar(&scenario(document.clone())).0.parts).setting, Some("lease"));
+    // The new leader only counts the rest of the lease from the next request on.
+    document["clients"].as_array_mut().expect("clients").pop();
+    assert_eq!(spans(&outages(document)), [(500, 1750)]);
 }
 
 #[test]

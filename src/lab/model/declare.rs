@@ -285,7 +285,7 @@ macro_rules! first {
 ///
 /// ```ignore
 /// Heartbeat "heartbeat timer" Hidden by "heartbeat" polls "Suspect" as "failure detection" by "suspect",
-/// // zh.txt: timer.Heartbeat = 心跳定时器, deadline.Heartbeat = 故障检测
+/// // zh.txt: timer.Heartbeat = 心跳定时器, deadline.suspect = 故障检测
 /// ```
 #[macro_export]
 macro_rules! timers {
@@ -293,7 +293,7 @@ macro_rules! timers {
         $(#[$doc:meta])* $vis:vis enum $name:ident {
             $(
                 $(#[$says:meta])+ $timer:ident $label:literal $arc:ident $(by $($setting:literal)|+)?
-                $(polls $($rule:literal)|+ as $wait:literal by $deadline:literal)?
+                $(polls $($rule:literal)|+ as $wait:literal by $deadline:literal)*
             ),+ $(,)?
         }
         $( else $(#[$inside:meta])+ $inner:ident($kind:ty); )?
@@ -309,11 +309,11 @@ macro_rules! timers {
                 label: text!(concat!("timer.", stringify!($timer)), $label),
                 shown: matches!($crate::model::declare::TimerVisibility::$arc, $crate::model::declare::TimerVisibility::Shown),
                 settings: &[$($($setting),+)?],
-                polls: $crate::model::declare::first!($(Some($crate::model::PolledDeadline {
+                polls: &[$( $crate::model::PolledDeadline {
                     rules: &[$($rule),+],
-                    label: text!(concat!("deadline.", stringify!($timer)), $wait),
+                    label: text!(concat!("deadline.", $deadline), $wait),
                     setting: $deadline,
-                }),)? None),
+                } ),*],
             } ),+];
         }
 

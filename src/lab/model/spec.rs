@@ -282,8 +282,8 @@ pub struct TimerSpec {
     pub shown: bool,
     /// The ID of the setting that determines the timer's length. A timer that protocols share lists the ID in each.
     pub settings: &'static [&'static str],
-    /// The longer deadline that the node checks each time that the timer fires, if any.
-    pub polls: Option<PolledDeadline>,
+    /// The deadlines that the node checks each time that the timer fires, in the order in which they pass.
+    pub polls: &'static [PolledDeadline],
 }
 
 /// A deadline that has no timer of its own, because a node checks it periodically.

@@ -82,11 +82,13 @@ impl OutageCause {
     }
 }
 
-/// A recovery that only begins once a write waits, with the timeout that the write starts.
+/// A recovery that only begins once a request waits, with the timeout that the request starts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum OnDemandRecovery {
-    /// Another node replaces a failed leader or coordinator.
+    /// Another node replaces a leader or coordinator that is unreachable.
     Failover(Span),
+    /// Another node replaces a leader whose disk is stalled.
+    StallFailover(Span),
     /// The primary stops waiting for its replicas.
     Fallback(Span),
 }
@@ -113,7 +115,7 @@ pub struct WritePath {
     pub required_replicas: (NodeSet, u8),
     /// Whether the node acknowledges the writes of other nodes that reach it.
     pub is_replicating: bool,
-    /// The recovery that only begins once a write waits, if any.
+    /// The recovery that only begins once a request waits, if any.
     pub on_demand: Option<OnDemandRecovery>,
     /// The nodes through which clients send their requests, if any. At least one must be reachable.
     pub client_nodes: NodeSet,

@@ -34,7 +34,7 @@ words! {
     HELP_REFUSED: "requests that were rejected or timed out, counting each timeout separately. A write counts as rejected if a different value was decided";
     HELP_STALE: "reads that missed a previously acknowledged write";
     HELP_LOST: "acknowledged writes that are not on any disk at the end of the run, or that the cluster discarded";
-    HELP_LATENCY: "median and 95th percentile latency of writes. A write that never got a reply counts until the end of the run, and ≥ marks a lower bound";
+    HELP_LATENCY: "median and 95th percentile latency of writes. A write that never got a reply counts for as long as its client waited, and ≥ marks a lower bound";
     HELP_ROUNDS: "median number of round trips between nodes per write, calculated as half the length of the message chain from request to reply";
     HELP_MESSAGES: "messages between nodes, and messages to or from clients";
     HELP_BYTES: "estimated as 16 bytes per message between nodes, plus 4 bytes per field, plus the payload (commands, log entries, versions, snapshots)";

@@ -81,7 +81,7 @@ impl Protocol for Raft {
             needs_own_disk: config.set.stalled_leader != StalledLeader::Continues,
             // Heartbeats only stop once they queue behind a write.
             on_demand: (config.set.stalled_leader == StalledLeader::Replaced)
-                .then_some(OnDemandRecovery::Failover(config.set.election.most)),
+                .then_some(OnDemandRecovery::StallFailover(config.set.election.most)),
             ..WritePath::QUORUM
         }
     }

@@ -78,9 +78,9 @@ timers! {
         Heartbeat "heartbeat timer" Hidden by "heartbeat",
         /// The minimum election timeout has passed since the last message from the leader (PreVote,
         /// CheckQuorum).
-        Contact "leader contact" Hidden by "election",
+        Contact "leader contact timer" Hidden by "election",
         /// A leader checks whether it still hears from a quorum (CheckQuorum).
-        Quorum "quorum check" Hidden by "election",
+        Quorum "quorum check timer" Hidden by "election",
         /// Starts a leadership transfer when fired manually. If it expires during a transfer, the transfer is
         /// aborted.
         Transfer "leadership transfer" Hidden,

@@ -210,6 +210,8 @@ impl Protocol for Tendermint {
         let proposer = self.proposer(config, round);
         let mut own_votes = self.disk.signed_votes.iter();
         match own_votes.rfind(|vote| vote.step() == (height, round, PREVOTE as u8)) {
+            // The proposer is only missed once a request or an empty block has started the round.
+            None if self.step == ValidatorStep::Idle => WritePath::QUORUM,
             None => WritePath { proposer: Some(proposer), ..WritePath::QUORUM },
             Some(prevote) => WritePath {
                 blocked_by: prevote.command.is_none().then_some(OutageCause::NoProposal(proposer)),

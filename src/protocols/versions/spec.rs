@@ -67,9 +67,9 @@ timers! {
         /// Resends requests to unresponsive replicas or to their fallbacks.
         Retry "retry timer" Hidden by "retry",
         /// Compares versions with another replica.
-        Compare "anti-entropy" Shown by "compare",
+        Compare "anti-entropy timer" Shown by "compare",
         /// Attempts a hinted handoff.
-        HandOff "handoff" Shown by "compare",
+        HandOff "handoff timer" Shown by "compare",
     }
 }
 

@@ -88,7 +88,7 @@ timers! {
         /// A follower has not heard from its leader, or a leader checks whether it hears from a quorum.
         Contact "contact timeout" Shown by "timeout",
         /// A leader pings its followers, or a follower retries its connection request.
-        Tick "tick" Hidden by "tick",
+        Tick "tick timer" Hidden by "tick",
     }
 }
 

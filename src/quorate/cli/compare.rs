@@ -25,7 +25,7 @@ lost         acknowledged writes that are not on any disk or that the cluster
              discarded (- if the protocol does not expose where it stores writes)
 unavailable  the sum of the outages
 latency      write latency: median / 95th percentile. A write that never got a
-             reply counts until the end of the run, and ≥ marks a lower bound
+             reply counts as long as it waited, and ≥ marks a lower bound
 trips        median number of round trips between nodes to complete a write
 messages     messages between nodes + messages between clients and nodes
 bytes        estimated traffic between nodes: 16 bytes per message and

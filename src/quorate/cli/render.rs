@@ -154,9 +154,12 @@ impl RenderArgs {
         if shows_time {
             source::require_simulated("--view time", &scenario, lang)?;
         }
-        // The time bar is not a diagram, so it is checked like the Scene view, which has no options of its own.
-        let view =
-            self.view.map(|view| View::NAMED.get(view as usize).map_or(View::Scene, |(_, view)| *view));
+        let view = self.view.map(|view| match view {
+            // The time bar is checked like the Scene view, which has no options of its own.
+            ViewArg::Scene | ViewArg::Time => View::Scene,
+            ViewArg::Sequence => View::Sequence,
+            ViewArg::Quorums => View::Quorums,
+        });
         let hide = self.hide.join(",");
         let excerpt = SequenceExcerpt { since: time("--since", self.since)?, hidden_messages: &hide };
         let shot = RenderSelection { at: time("--at", self.at)?, link_time, animation_range, view, excerpt };

@@ -125,7 +125,7 @@ fn print_outages(
         let bar = timed.outage(outage);
         let range = longest.contains(&outage).then(|| timed.range(outage)?.finish()).flatten();
         let sentences =
-            [Some(bar.title(lang)), range.map(|range| range.describe(lang)), bar.describe_then(lang)];
+            [Some(bar.title(lang)), bar.describe_then(lang), range.map(|range| range.describe(lang))];
         let sentences = Vec::from_iter(sentences.into_iter().flatten()).join(lang.marks().space);
         writeln!(out, "\n{:>9.3} ms  {sentences}", bar.from.as_ms())?;
         writeln!(out, "{:14}{}", "", names.apply(&bar.describe_parts(lang)))?;

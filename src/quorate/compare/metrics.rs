@@ -41,7 +41,7 @@ pub struct RunMetrics {
     pub bytes: u64,
     /// Median number of sequential messages between a write's arrival and its reply. One round trip counts as 2.
     pub in_a_row: Option<u32>,
-    /// Median latency of writes, in µs. A write that never got a reply counts with its wait until the end of the run.
+    /// Median latency of writes, in µs. A write that never got a reply counts with the time that its client waited.
     pub median_us: Option<u64>,
     /// 95th percentile latency of the same writes, in µs.
     pub p95_us: Option<u64>,
@@ -115,9 +115,9 @@ impl RunMetrics {
         let mut latencies: Vec<u64> =
             writes().filter_map(|one| one.returned.map(|(at, ..)| (at - one.called).0)).collect();
         // A write that was sent just before the end may be as fast as any other.
-        let slowest = latencies.iter().copied().max().unwrap_or(0);
+        let slowest = latencies.iter().copied().fold(run.plan().round_trip().0, u64::max);
         let unanswered = summary.requests.iter().filter(|one| one.is_write()).filter_map(|one| {
-            let wait = (summary.end - one.operation.called).0;
+            let wait = (one.ended_at().unwrap_or(summary.end) - one.operation.called).0;
             let is_late = one.first_timeout_at.is_some() || wait > slowest;
             (is_late && matches!(one.outcome, RequestStatus::Open | RequestStatus::TimedOut)).then_some(wait)
         });

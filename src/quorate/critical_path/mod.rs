@@ -21,7 +21,7 @@ pub use words::format_length;
 
 use crate::model::{Span, Time};
 use crate::scenario::{LocalizedText, Scenario};
-use crate::sim::SimulatedRun;
+use crate::sim::{Record, RecordDetail, RecordFilter, RecordKind, SimulatedRun};
 use crate::verdict::{Outage, RequestSummary, RunSummary};
 
 /// What a part of a critical path waited for.
@@ -129,18 +129,14 @@ impl<'a> TimedRun<'a> {
     pub fn outage(self, outage: &Outage) -> TimeBar {
         let (from, until) = (outage.start_time(), outage.until);
         let end = outage.end_event.filter(|_| outage.is_ended_by_event);
-        let writes =
-            self.summary.requests.iter().filter(|one| one.writes_to(outage.shard, &self.summary.shards));
-        let acknowledged =
-            writes.filter_map(|one| Some((one.succeeded_at().filter(|at| *at >= until)?, one)));
-        let next = acknowledged.min_by_key(|(at, _)| *at).filter(|_| outage.end_event.is_some());
+        let next = outage.end_event.and_then(|event| self.next_acknowledged_write(outage, event));
         TimeBar {
             write: None,
             from,
             until,
             is_open: outage.end_event.is_none(),
             parts: self.parts(&[outage], from, until, end),
-            then: next.map(|(_, write)| self.parts_of_write(write, until)).unwrap_or_default(),
+            then: next.map(|write| self.parts_of_write(&write, until)).unwrap_or_default(),
         }
     }
 
@@ -178,13 +174,36 @@ impl<'a> TimedRun<'a> {
         }
     }
 
+    /// Returns the first write to an outage's shard that is acknowledged once `event` has ended the outage.
+    fn next_acknowledged_write(self, outage: &Outage, event: u32) -> Option<RequestSummary> {
+        let (trace, history) = (self.run.trace(), self.run.history());
+        let write_of = |record: &Record| {
+            let RecordDetail::Return { request, .. } = record.detail() else { return None };
+            let write = RequestSummary::of(&history.operations()[history.operation_index(request)? as usize]);
+            let is_acknowledged =
+                write.succeeded_at().is_some_and(|at| at == record.at() && at >= outage.until);
+            (is_acknowledged && write.writes_to(outage.shard, &self.summary.shards)).then_some(write)
+        };
+        let records = trace.records_until(event.saturating_sub(1))..trace.after(self.summary.end);
+        let found = trace.first(records, &RecordFilter::of(&[RecordKind::Return]), &mut |_, record| {
+            write_of(record).is_some()
+        });
+        write_of(&trace.records()[found?])
+    }
+
     /// Returns the parts from `from` to the end of a write.
     fn parts_of_write(self, write: &RequestSummary, from: Time) -> Vec<Part> {
         let until = write.ended_at().unwrap_or(self.summary.end);
         let events =
             write.ended_at().and_then(|_| self.run.history().events(write.operation.command.request));
         let all = &self.summary.outages;
-        let outages = all[..all.partition_point(|outage| outage.start_time() < until)].iter();
+        // The outages of one shard do not overlap, so their ends are in order too.
+        let first = if self.summary.shards.len() == 1 {
+            all.partition_point(|outage| outage.until <= from)
+        } else {
+            0
+        };
+        let outages = all[first..].iter().take_while(|outage| outage.start_time() < until);
         let is_own =
             |outage: &&Outage| outage.until > from && write.writes_to(outage.shard, &self.summary.shards);
         self.parts(

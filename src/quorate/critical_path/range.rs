@@ -9,12 +9,14 @@ use crate::model::sliced::{SlicedComputation, pause};
 use crate::model::{NodeSet, OutageCause, Span, Time};
 use crate::scenario::{Scenario, is_short};
 use crate::sim::{ManualAction, Progress, SimulatedRun};
-use crate::verdict::{Outage, RunSummary};
+use crate::verdict::{Outage, RequestSummary, RunSummary};
 
 /// The number of samples wanted.
 const SAMPLE_COUNT: u64 = 30;
 /// The number of runs after which the search for samples stops.
 const RUNS_MAX: u64 = 60;
+/// The number of trace records in all runs together after which the search stops too.
+const RECORDS_MAX: usize = 4_000_000;
 /// The number of times that a sample's run is extended, each time twice as far, while its outage has not ended.
 const EXTENSIONS_MAX: u32 = 5;
 /// The amount of simulation work to do before yielding to the caller, in the unit of [`SimulatedRun::advance`].
@@ -41,6 +43,8 @@ struct Failure {
     leaders: NodeSet,
     shard: NodeSet,
     cause: OutageCause,
+    /// Whether the outage needs a waiting request in order to end.
+    needs_request: bool,
 }
 
 impl Failure {
@@ -63,26 +67,38 @@ impl Failure {
 
 impl TimedRun<'_> {
     /// Starts measuring an outage in other runs. Returns `None` if the outage has not ended or follows no fault, if
-    /// timers only fire manually, or if the run is too large to repeat.
+    /// a timer is fired manually during it, or if the run is too large to repeat.
     #[must_use]
     pub fn range(self, outage: &Outage) -> Option<SlicedComputation<Option<OutageRange>>> {
         let edges = self.run.faults().iter().flat_map(|fault| [Some(fault.from), fault.until]).flatten();
         let at = edges.filter(|at| *at <= outage.start_time()).max()?;
-        if outage.end_event.is_none() || self.scenario.timers_by_hand || !is_short(self.run) {
+        let is_fired = |action: &ManualAction| matches!(action, ManualAction::Timeout { at: fired, .. } if (at..=outage.until).contains(fired));
+        let is_scripted = self.scenario.timers_by_hand || self.scenario.manual_actions.iter().any(is_fired);
+        if outage.end_event.is_none() || is_scripted || !is_short(self.run) {
             return None;
         }
         let cause = outage.phases[0].cause.electing_as_no_leader();
-        let failure =
-            Failure { at, leaders: Failure::leaders_before(self.summary, at), shard: outage.shard, cause };
+        let (leaders, shard) = (Failure::leaders_before(self.summary, at), outage.shard);
+        let is_on_demand = self.run.write_paths().iter().any(|change| change.path.on_demand.is_some());
+        let failure = Failure {
+            at,
+            leaders,
+            shard,
+            cause,
+            needs_request: is_on_demand && has_waiting_request(self.summary, outage),
+        };
         let place = failure.outages(self.summary).position(|own| own == outage)?;
         let elected = self.summary.leaders.iter().map(|own| own.from.0).filter(|from| *from < at).max();
         let mut reseed_times = vec![at, elected.unwrap_or(at), Time(0)];
-        let (mut scenario, until, length) =
-            (self.scenario.without_second_run(), outage.until, outage.length());
+        let (mut scenario, until) = (self.scenario.without_second_run(), outage.until);
+        // Chance decides at most the protocol's deadline of a long outage. A script has no deadline.
+        let varying =
+            Some(self.run.patience()).filter(|patience| patience.0 > 0).unwrap_or(until - at).min(until - at);
         // Later faults would strike during an outage that lasts longer.
         scenario.faults.retain(|fault| fault.from < until);
         Some(SlicedComputation::new(async move {
-            let (mut samples, mut window) = (Vec::new(), length.0);
+            let (mut samples, mut window) = (Vec::new(), varying.0);
+            let mut records = 0;
             for index in 1..=RUNS_MAX {
                 // The fractions of the golden ratio's multiples spread evenly, however many are used.
                 let delay = Span(window * (index * 618 % 1_000) / 1_000);
@@ -92,12 +108,15 @@ impl TimedRun<'_> {
                 let mut run = Scenario { seed: first_seed, ..postponed(&scenario, at, delay) }.run();
                 simulate_until(&mut *run, reseed_time).await?;
                 run.head()?.reseed(seed);
-                match sample(&mut *run, Failure { at: at + delay, ..failure }, place, until - at).await {
+                match sample(&mut *run, Failure { at: at + delay, ..failure }, place, until + delay, varying)
+                    .await
+                {
                     Some(sample) => samples.push(sample),
                     None if reseed_times.len() > 1 => _ = reseed_times.pop(),
                     None => window /= 2,
                 }
-                if samples.len() as u64 == SAMPLE_COUNT {
+                records += run.trace().records().len();
+                if samples.len() as u64 == SAMPLE_COUNT || records > RECORDS_MAX {
                     break;
                 }
             }
@@ -114,27 +133,38 @@ impl TimedRun<'_> {
 }
 
 /// Returns the length of the failure's outage with the index `place`, and whether it is still open. Returns `None` if
-/// the run is not comparable. In the original run, the outage ends `expected` after the fault.
+/// the run is not comparable. The outage is expected to end at `expected`, give or take `varying`.
 async fn sample(
     run: &mut dyn SimulatedRun,
     failure: Failure,
     place: usize,
-    expected: Span,
+    expected: Time,
+    varying: Span,
 ) -> Option<(Span, bool)> {
     let mut found = None;
-    for extension in 1..=EXTENSIONS_MAX {
-        simulate_until(run, failure.at + Span(expected.0 << extension)).await?;
+    for extension in 0..EXTENSIONS_MAX {
+        simulate_until(run, expected + Span(varying.0 << extension)).await?;
         let summary = RunSummary::without_recovery_check(run);
         if Failure::leaders_before(&summary, failure.at) != failure.leaders {
             return None;
         }
         let outage = failure.outages(&summary).nth(place)?;
+        if failure.needs_request && !has_waiting_request(&summary, outage) {
+            return None;
+        }
         found = Some((outage.length(), outage.end_event.is_none()));
         if outage.end_event.is_some() {
             break;
         }
     }
     found
+}
+
+fn has_waiting_request(summary: &RunSummary, outage: &Outage) -> bool {
+    let is_waiting = |one: &RequestSummary| {
+        one.operation.called < outage.until && one.ended_at().is_none_or(|at| at > outage.start_time())
+    };
+    summary.requests.iter().any(is_waiting)
 }
 
 /// Returns `None` if the run reaches a size limit.

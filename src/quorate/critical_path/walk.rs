@@ -54,29 +54,32 @@ impl Stretch {
         }
     }
 
+    /// Whether the stretch waits for the timer of a node or a client.
+    const fn is_timeout(&self) -> bool {
+        matches!(self.link(), Some(Link { input: InputKind::Timer(_) | InputKind::ClientTimeout, .. }))
+    }
+
     /// Whether the stretch is spent on a message or a disk write, as between two repeats of a timer.
     const fn is_transit(&self) -> bool {
-        match self.link() {
-            Some(link) => !matches!(link.input, InputKind::Timer(_) | InputKind::ClientTimeout),
-            None => matches!(self.wait, Wait::Redirect),
-        }
+        matches!(self.wait, Wait::Input(_) | Wait::Redirect) && !self.is_timeout()
     }
 
     fn repeats(&self, earlier: &Self) -> bool {
-        let is_timeout =
-            |stretch: &Self| stretch.link().is_some_and(|link| link.input == InputKind::ClientTimeout);
-        self.timer().is_some() && self.timer() == earlier.timer() || is_timeout(self) && is_timeout(earlier)
+        self.is_timeout() && earlier.is_timeout() && self.timer() == earlier.timer()
     }
 }
 
 impl TimedRun<'_> {
     /// Returns the parts of `from..until`. `end` is the event that ends the interval, if any.
     pub(super) fn parts(self, outages: &[&Outage], from: Time, until: Time, end: Option<u32>) -> Vec<Part> {
+        let (mut linked, mut root) = self.follow_links(from, until, end);
         // Timers keep firing while a fault blocks the cluster, but it is the repair that everything waits for.
-        let repair = self.last_repair(outages, from, until);
-        let (linked, root) = self.follow_links(repair.map_or(from, |(at, _)| at), until, end);
+        let is_awaited = |(at, _): &(Time, u32)| linked.iter().any(|own| own.from < *at && own.is_timeout());
+        if let Some((at, repair)) = self.last_repair(outages, from, until).filter(is_awaited) {
+            (linked, root) = self.follow_links(at, until, end);
+            root = if linked.first().is_none_or(|first| first.from == at) { Some(repair) } else { root };
+        }
         let linked_from = linked.first().map_or(until, |first| first.from);
-        let root = repair.filter(|(at, _)| *at == linked_from).map(|(_, event)| event).or(root);
         let linked = self.split_at_deadlines(&merge_repeats(self.merge_failed_elections(linked)));
         let stretches = unlinked_stretches(outages, from, linked_from, root).into_iter().chain(linked);
         stretches.filter(|stretch| stretch.from < stretch.until).map(|stretch| self.part(stretch)).collect()
@@ -114,8 +117,10 @@ impl TimedRun<'_> {
             let is_redirect = link.input == InputKind::Reply
                 && trace.event(link.event).iter().any(|record| record.kind == RecordKind::Call);
             match stretches.last_mut() {
-                Some(Stretch { wait: Wait::Redirect, from, .. }) if link.input == InputKind::Request => {
-                    *from = start
+                Some(Stretch { wait: Wait::Redirect, from, count, .. })
+                    if is_redirect || link.input == InputKind::Request =>
+                {
+                    (*from, *count) = (start, *count + usize::from(is_redirect));
                 }
                 Some(_) | None => {
                     let wait = if is_redirect { Wait::Redirect } else { Wait::Input(link) };
@@ -173,25 +178,26 @@ impl TimedRun<'_> {
         .collect()
     }
 
-    /// Names a timer's stretch after the deadline that it polls, up to the last event that applies one of its rules. The
+    /// Names a timer's stretch after each deadline that it polls, up to the last event that applies one of its rules. A
     /// deadline may also pass at another node while the last poll is on its way there.
     fn split_at_deadlines(self, stretches: &[Stretch]) -> Vec<Stretch> {
-        let (trace, spec) = (self.run.trace(), self.run.spec());
-        let split = |index: usize| {
-            let (stretch, poll) =
-                (stretches[index], stretches.get(index + 1).filter(|next| next.is_transit()));
-            let deadline = spec.timers.get(usize::from(stretch.timer()?.1))?.polls?;
-            let rules = Vec::from_iter(spec.rules.iter().map(|rule| deadline.rules.contains(&rule.name)));
-            let records = trace.after(stretch.from)..trace.after(poll.unwrap_or(&stretch).until);
-            let last = trace.select(records, &[], &rules).pop()?;
-            let until = trace.records()[last].at().min(stretch.until);
-            let event = if until < stretch.until { Some(trace.event_of(last)) } else { stretch.event };
-            let rest = Stretch { from: until, count: 1, ..stretch };
-            Some(vec![Stretch::new(Wait::Deadline(deadline), stretch.from, until, event), rest])
-        };
-        (0..stretches.len())
-            .flat_map(|index| split(index).unwrap_or_else(|| vec![stretches[index]]))
-            .collect()
+        let (trace, spec, mut split) = (self.run.trace(), self.run.spec(), Vec::new());
+        for (index, mut rest) in stretches.iter().copied().enumerate() {
+            let polled = stretches.get(index + 1).filter(|next| next.is_transit()).unwrap_or(&rest).until;
+            for deadline in rest.timer().map_or(&[][..], |(_, code)| spec.timers[usize::from(code)].polls) {
+                let rules = Vec::from_iter(spec.rules.iter().map(|rule| deadline.rules.contains(&rule.name)));
+                let Some(last) = trace.select(trace.after(rest.from)..trace.after(polled), &[], &rules).pop()
+                else {
+                    continue;
+                };
+                let until = trace.records()[last].at().min(rest.until);
+                let event = if until < rest.until { Some(trace.event_of(last)) } else { rest.event };
+                split.push(Stretch::new(Wait::Deadline(*deadline), rest.from, until, event));
+                (rest.from, rest.count) = (until, 1);
+            }
+            split.push(rest);
+        }
+        split
     }
 }
 
@@ -199,7 +205,7 @@ impl TimedRun<'_> {
 fn merge_repeats(stretches: Vec<Stretch>) -> Vec<Stretch> {
     let mut merged: Vec<Stretch> = Vec::with_capacity(stretches.len());
     for mut stretch in stretches {
-        if !stretch.is_transit()
+        if stretch.is_timeout()
             && let Some(index) = merged.iter().rposition(|earlier| !earlier.is_transit())
             && stretch.repeats(&merged[index])
         {

@@ -2,7 +2,7 @@
 
 use super::walk::{Stretch, Wait};
 use super::{OutageRange, Part, PartKind, TimeBar, TimedRun};
-use crate::model::{Lang, MessageTone, NodeId, OutageCause, Span, said};
+use crate::model::{Command, Lang, MessageTone, NodeId, Op, OutageCause, Span, said};
 use crate::scenario::{LocalizedText, words};
 use crate::sim::{InputKind, Link, Record, RecordDetail};
 use crate::verdict::{Impairment, RequestStatus};
@@ -36,11 +36,11 @@ impl<'a> TimedRun<'a> {
             Wait::Held(kind) => (PartKind::Fault, LocalizedText::each(|lang| fault::state(kind, lang))),
             Wait::Unlinked(cause, end) => self.name_unlinked(cause, end),
         };
-        if let Some(setting) = setting.filter(|id| !name.en.contains(id)) {
-            name = words!("{name} ({setting})", name, setting);
+        if let Some(setting) = setting.filter(|id| name.en.split(' ').all(|word| word != *id)) {
+            name = words!("{name} (set by “{setting}”)", name, setting);
         }
         if count > 1 {
-            name = LocalizedText::each(|lang| format!("{} × {count}", name.get(lang)));
+            name = LocalizedText::each(|lang| format!("{count} × {}", name.get(lang)));
         }
         Part { kind, name, setting, from, until, event }
     }
@@ -63,9 +63,8 @@ impl<'a> TimedRun<'a> {
             InputKind::Message => (PartKind::Message, self.name_message(link).unwrap_or_default()),
             InputKind::Timer(code) => {
                 let timer = self.run.spec().timers[usize::from(code)];
-                // Scripts, and protocols that name no setting, may label a timer with a bare verb.
-                let is_named = !timer.settings.is_empty() || timer.label.get(Lang::En).contains("time");
-                let name = match is_named {
+                // A script's timer has only a bare name.
+                let name = match timer.label.get(Lang::En) != timer.name {
                     true => words!("{node}’s {timer}", node, timer = timer.label),
                     false => words!("{node}’s timer “{timer}”", node, timer = timer.label),
                 };
@@ -118,9 +117,13 @@ impl<'a> TimedRun<'a> {
                 let timer = self.run.spec().timers[usize::from(timer)].label;
                 words!("the manual “{timer}” on {node}", timer, node)
             }
-            Some((_, RecordDetail::Change { .. })) => words!("the weights are changed"),
+            Some((
+                _,
+                RecordDetail::Change { .. }
+                | RecordDetail::Call { command: Command { op: Op::Reweigh { .. }, .. }, .. },
+            )) => words!("the weights are changed"),
             Some((_, RecordDetail::Call { .. })) => {
-                return (PartKind::Client, words!("until a client sends its next request"));
+                return (PartKind::Client, words!("wait for the next client request"));
             }
             Some(_) | None => return (PartKind::Fault, state),
         };

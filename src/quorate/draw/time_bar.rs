@@ -13,6 +13,7 @@ const MARGIN_PX: f64 = 10.0;
 const BAR_HEIGHT_PX: f64 = 26.0;
 /// The least width of a part, so that it stays visible.
 const PART_WIDTH_MIN_PX: f64 = 2.0;
+const FILL_OPACITY: &str = "0.4";
 const ROW_HEIGHT_PX: f64 = 18.0;
 const ROW_WIDTH_MAX_PX: f64 = 520.0;
 const FONT_SIZE_PX: f64 = 13.0;
@@ -64,34 +65,30 @@ impl TimeDrawing {
                 description: title,
             };
         };
-        let notes = range.map(|range| range.describe(lang)).into_iter().chain(bar.describe_then(lang));
+        let notes = bar.describe_then(lang).into_iter().chain(range.map(|range| range.describe(lang)));
         let notes = Vec::from_iter(notes).join(lang.marks().space);
         shapes.push(caption.add_paragraph(&notes, FONT_SIZE_PX, "var(--ink-2)"));
         let top = caption.bottom + 8.0;
         let name = |part: &Part| names.apply(part.name.get(lang));
         shapes.extend(draw_parts(&bar, &name, top, width));
 
-        // The rows after an outage have a heading, and a last row may sum up the parts that do not fit.
-        let (top, all) = (top + BAR_HEIGHT_PX + 8.0, Vec::from_iter(bar.parts.iter().chain(&bar.then)));
-        let room =
-            (((height_max - top) / ROW_HEIGHT_PX) as usize).saturating_sub(usize::from(!bar.then.is_empty()));
-        let mut longest = all.clone();
-        longest.sort_by_cached_key(|part| u64::MAX - part.length().0);
-        let omitted = longest.split_off(if all.len() > room { room.saturating_sub(1) } else { all.len() });
-        let mut rows = Vec::new();
-        for part in all {
-            if part.from == bar.until {
-                rows.push((None, said!(lang, "After the outage:"), None));
-            }
-            if longest.contains(&part) {
-                rows.push((Some(part.kind), name(part), Some(part.length())));
-            }
+        // The parts after an outage have a heading. If the rows do not fit, each stretch sums up its shortest parts.
+        let (top, mut longest) =
+            (top + BAR_HEIGHT_PX + 8.0, Vec::from_iter(bar.parts.iter().chain(&bar.then)));
+        let (room, headings) =
+            (((height_max - top) / ROW_HEIGHT_PX) as usize, usize::from(!bar.then.is_empty()));
+        if longest.len() + headings > room {
+            longest.sort_by_cached_key(|part| u64::MAX - part.length().0);
+            longest.truncate(room.saturating_sub(1 + 2 * headings));
         }
-        let rest = Span(omitted.iter().map(|part| part.length().0).sum());
-        rows.extend(
-            (!omitted.is_empty())
-                .then(|| (None, said!(lang, "{count} shorter parts", count = omitted.len()), Some(rest))),
-        );
+        let mut rows = Vec::new();
+        for (heading, parts) in [(None, &bar.parts), (Some(said!(lang, "After the outage:")), &bar.then)] {
+            rows.extend(heading.filter(|_| !parts.is_empty()).map(|heading| (None, heading, None)));
+            let (listed, omitted): (Vec<_>, Vec<_>) = parts.iter().partition(|part| longest.contains(part));
+            rows.extend(listed.into_iter().map(|part| (Some(part.kind), name(part), Some(part.length()))));
+            let rest = Span(omitted.iter().map(|part| part.length().0).sum());
+            rows.extend((!omitted.is_empty()).then(|| (None, said!(lang, "shorter parts"), Some(rest))));
+        }
         let height = top + rows.len() as f64 * ROW_HEIGHT_PX + MARGIN_PX;
         shapes.extend(
             (0..).zip(rows).map(|(index, row)| draw_row(row, top + f64::from(index) * ROW_HEIGHT_PX, width)),
@@ -121,18 +118,18 @@ impl Picture {
     }
 }
 
-/// Returns the colours of a part and of the text on it.
-const fn colours(kind: PartKind) -> [&'static str; 2] {
+/// Returns the colour of a part, as in the playground.
+const fn colour(kind: PartKind) -> &'static str {
     match kind {
-        PartKind::Message => ["var(--t1)", "var(--on-t)"],
-        PartKind::Timer => ["var(--t5)", "var(--on-t)"],
-        PartKind::Disk => ["var(--t3)", "var(--on-t)"],
-        PartKind::Client => ["var(--down)", "var(--ink)"],
-        PartKind::Fault => ["var(--bad)", "var(--on-t)"],
+        PartKind::Message => "var(--t1)",
+        PartKind::Timer => "var(--timer)",
+        PartKind::Disk => "var(--t3)",
+        PartKind::Client => "var(--edge)",
+        PartKind::Fault => "var(--bad)",
     }
 }
 
-/// Draws the parts side by side, each with the longest label that fits. A gap marks the end of an outage.
+/// Draws the parts side by side, each with the longest label that fits. Those after an outage are only outlined.
 fn draw_parts(bar: &TimeBar, name: &dyn Fn(&Part) -> String, top: f64, width: f64) -> Vec<Shape> {
     let gap_before = |part: &Part| if part.from == bar.until { 8.0 } else { f64::from(part.from > bar.from) };
     let parts = bar.parts.iter().chain(&bar.then);
@@ -141,16 +138,18 @@ fn draw_parts(bar: &TimeBar, name: &dyn Fn(&Part) -> String, top: f64, width: f6
     let (mut shapes, mut x) = (Vec::new(), MARGIN_PX);
     for part in parts {
         let (left, wide) = (x + gap_before(part), PART_WIDTH_MIN_PX + part.length().0 as f64 * px_per_us);
-        let ([fill, ink], length) = (colours(part.kind), format_length(part.length()));
+        let (rect, length) = (Shape::new("rect", ""), format_length(part.length()));
         let place = [("x", left), ("y", top), ("width", wide), ("height", BAR_HEIGHT_PX), ("rx", 3.0)];
-        shapes.push(Shape::new("rect", "").at(place).with("fill", fill));
+        shapes.push(match part.from < bar.until {
+            true => rect.at(place).with("fill", colour(part.kind)).with("opacity", FILL_OPACITY),
+            false => rect.at(place).with("fill", "none").with("stroke", colour(part.kind)),
+        });
         let labels = [format!("{} {length}", name(part)), length];
         let label = labels.into_iter().find(|label| estimate_text_width(label, FONT_SIZE_PX) <= wide);
         let middle = (left + wide / 2.0, top + 17.5);
-        shapes
-            .extend(label.map(|label| {
-                Shape::words("", middle, label).with("text-anchor", "middle").with("fill", ink)
-            }));
+        shapes.extend(label.map(|label| {
+            Shape::words("", middle, label).with("text-anchor", "middle").with("fill", "var(--ink)")
+        }));
         x = left + wide;
     }
     shapes
@@ -172,7 +171,8 @@ fn draw_row((kind, name, length): (Option<PartKind>, String, Option<Span>), top:
         ("height", 11.0),
         ("rx", 2.0),
     ]);
-    let mut shapes = Vec::from_iter(kind.map(|kind| swatch.with("fill", colours(kind)[0])));
+    let mut shapes =
+        Vec::from_iter(kind.map(|kind| swatch.with("fill", colour(kind)).with("opacity", FILL_OPACITY)));
     shapes.push(Shape::words("", (left + indent, baseline), name));
     shapes.push(Shape::words("", (left + wide, baseline), length).with("text-anchor", "end"));
     Shape::group("", shapes).with("fill", if kind.is_some() { "var(--ink)" } else { "var(--ink-2)" })

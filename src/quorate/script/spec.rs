@@ -122,7 +122,7 @@ fn build_timer_kinds(names: &ScriptVocabulary) -> &'static [TimerSpec] {
     let words = own.chain(computed.map(|number| (format!("{DYNAMIC_TIMER_PREFIX}{number}"), number == 1)));
     let word = |(name, shown): (String, bool)| {
         let name = &*name.leak();
-        TimerSpec { name, label: Text::same(name), shown, settings: &[], polls: None }
+        TimerSpec { name, label: Text::same(name), shown, settings: &[], polls: &[] }
     };
     words.map(word).collect::<Vec<_>>().leak()
 }

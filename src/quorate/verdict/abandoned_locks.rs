@@ -1,23 +1,31 @@
 //! Finds the intervals in which a lock is held by a node that has stopped or is cut off.
 
 use super::connectivity::Connectivity;
-use super::{Outage, OutagePhase, RolePeriod};
-use crate::model::{NodeId, NodeSet, OutageCause, Time};
-use crate::sim::SimulatedRun;
+use super::{Outage, OutagePhase, RequestSummary, RolePeriod};
+use crate::model::{NodeId, NodeSet, OutageCause, Span, Time};
+use crate::sim::{RecordFilter, RecordKind, SimulatedRun};
 
-/// Returns an outage for each holder that cannot use or release its lock. `state` gives the connectivity at a time.
+/// Returns an outage for each holder that cannot use or release its lock. A waiting client asks again within `timeout`.
+/// `state` gives the connectivity at a time.
 pub(super) fn find_outages<'a>(
     run: &dyn SimulatedRun,
     holders: &[RolePeriod],
-    shard: NodeSet,
+    writes: &[&RequestSummary],
+    timeout: Span,
     state: &dyn Fn(Time) -> Connectivity<'a>,
 ) -> Vec<Outage> {
+    // With several locks, the others remain available.
+    if writes.windows(2).any(|pair| pair[0].operation.command.op.key() != pair[1].operation.command.op.key())
+    {
+        return Vec::new();
+    }
     let (trace, spec, end) = (run.trace(), run.spec(), run.computed());
     let is_stranded = |node: NodeId, at: Time| {
         let state = state(at);
         let (reach, writers) = (state.reach_of(node), state.writable_nodes());
         reach.is_empty() || !writers.is_empty() && writers.iter().all(|(writer, _)| !reach.contains(*writer))
     };
+    // A client that waits for a lock polls for the end of its lease, so these rules report a refusal.
     let is_refusal =
         |name| spec.timers.iter().flat_map(|timer| timer.polls).any(|own| own.rules.contains(&name));
     let refusals = Vec::from_iter(spec.rules.iter().map(|rule| is_refusal(rule.name)));
@@ -27,20 +35,27 @@ pub(super) fn find_outages<'a>(
         let edges = edges.filter(|at| (holder.from.0..=held_until).contains(at));
         let from = edges.clone().filter(|at| is_stranded(holder.node, *at)).min()?;
         let back = edges.filter(|at| from < *at && !is_stranded(holder.node, *at)).min();
-        // The servers can keep a lease longer than its holder assumes, as after a failover. Their refusals show it.
         let next = holders.get(index + 1).map(|next| next.from);
         let limit = next.map_or(end, |(at, _)| at);
-        let refused = trace.select(trace.after(from)..trace.after(limit), &[], &refusals).pop();
         let expiry = holder.lease_end.unwrap_or(held_until).min(limit);
-        let (until, end_event) = match (back, refused.map(|index| trace.records()[index].at())) {
-            (Some(at), _) => (at, None),
-            (None, Some(at)) if (limit - at).0 <= run.patience().0 / 4 => {
+        let records = trace.after(from)..trace.after(limit);
+        let refused =
+            trace.select(records.clone(), &[], &refusals).pop().map(|index| trace.records()[index].at());
+        // A new leader cannot tell how much of the lease has passed, so it waits for the rest from its first request on.
+        let leaders = |at: Time| Vec::from_iter(state(at).writable_nodes().into_iter().map(|(node, _)| node));
+        let is_extended = leaders(from) != leaders(expiry)
+            && trace
+                .first(records, &RecordFilter::of(&[RecordKind::Role]), &mut |_, role| role.leads())
+                .is_some();
+        let (until, end_event) = match back {
+            Some(at) => (at, None),
+            None if is_extended || refused.is_some_and(|at| limit <= at + timeout) => {
                 (limit, next.map(|(_, event)| event))
             }
-            (None, refused) => (expiry.max(refused.unwrap_or(expiry)), None),
+            None => (expiry.max(refused.unwrap_or(expiry)), None),
         };
         (from < until).then(|| Outage {
-            shard,
+            shard: NodeSet::full(run.rule().nodes()),
             phases: vec![OutagePhase {
                 from: (from, trace.events_until(from)),
                 cause: OutageCause::LockHeld(holder.node),

@@ -218,18 +218,19 @@ impl<'a> Connectivity<'a> {
         })
     }
 
-    /// Returns the timeout after which a shard recovers from its outage, if that only begins once a write waits.
+    /// Returns the timeout after which a shard recovers from its outage, if that only begins once a request waits.
     pub(super) fn on_demand_timeout(&self, shard: NodeSet) -> Option<Span> {
         let (cause, healthy) = (self.outage_cause(shard)?, shard.minus(self.faults.stalled_disks()));
-        match shard.iter().find_map(|node| self.nodes[node.index()].path.on_demand)? {
-            OnDemandRecovery::Failover(timeout) => {
-                let has_successor = matches!(cause, OutageCause::BlockedOnCoordinator(_))
-                    || self.survives_with(healthy, &[shard]);
-                has_successor.then_some(timeout)
+        match (shard.iter().find_map(|node| self.nodes[node.index()].path.on_demand)?, cause) {
+            (
+                OnDemandRecovery::Failover(timeout),
+                OutageCause::NoLeader | OutageCause::BlockedOnCoordinator(_),
+            )
+            | (OnDemandRecovery::Fallback(timeout), OutageCause::WaitingForReplica(_)) => Some(timeout),
+            (OnDemandRecovery::StallFailover(timeout), OutageCause::DiskStalled(_)) => {
+                self.survives_with(healthy, &[shard]).then_some(timeout)
             }
-            OnDemandRecovery::Fallback(timeout) => {
-                matches!(cause, OutageCause::WaitingForReplica(_)).then_some(timeout)
-            }
+            _ => None,
         }
     }
 

@@ -24,7 +24,7 @@ mod recent;
 mod requests;
 mod role_periods;
 mod summary;
-mod waiting_writes;
+mod waiting_requests;
 mod window;
 mod worst_moment;
 

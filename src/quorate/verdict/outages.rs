@@ -2,11 +2,11 @@
 //!
 //! Outages are inferred from the roles, the faults and each node's `WritePath`, so they can be found without any
 //! clients. However, the client history takes precedence. A successful write rules out an outage, and repeatedly
-//! failing writes reveal outages that connectivity does not explain. `waiting_writes` and `abandoned_locks` make further
+//! failing writes reveal outages that connectivity does not explain. `waiting_requests` and `abandoned_locks` make further
 //! corrections.
 
 use super::connectivity::Connectivity;
-use super::{RequestStatus, RequestSummary, RolePeriod, SummaryWindow, abandoned_locks, waiting_writes};
+use super::{RequestStatus, RequestSummary, RolePeriod, SummaryWindow, abandoned_locks, waiting_requests};
 use crate::check::{ServiceStatus, shards, writes_end_time};
 use crate::model::{NodeSet, OutageCause, Span, Time};
 use crate::sim::{ClientPlan, Fault, Operation, Record, RecordFilter, RecordKind, SimulatedRun};
@@ -138,7 +138,7 @@ impl Outage {
     }
 
     /// Clips the outage to a time range, or returns `None` if the result is empty.
-    fn clipped_to(&self, from: Time, until: Time, run: &dyn SimulatedRun) -> Option<Self> {
+    pub(super) fn clipped_to(&self, from: Time, until: Time, run: &dyn SimulatedRun) -> Option<Self> {
         let (from, until) = (from.max(self.start_time()), until.min(self.until));
         let first = self.phases.partition_point(|phase| phase.from.0 <= from) - 1;
         let mut phases: Vec<_> =
@@ -151,13 +151,6 @@ impl Outage {
             if until < self.until { Some(run.trace().events_until(until)) } else { self.end_event };
         let is_ended_by_event = self.is_ended_by_event && until == self.until;
         Some(Self { shard: self.shard, phases, until, end_event, is_ended_by_event })
-    }
-
-    /// Returns the parts of the outage outside the given intervals, which must be sorted.
-    fn outside(&self, intervals: &[(Time, Time)], run: &dyn SimulatedRun) -> Vec<Self> {
-        let starts = [Time(0)].into_iter().chain(intervals.iter().map(|(_, until)| *until));
-        let ends = intervals.iter().map(|(from, _)| *from).chain([self.until]);
-        starts.zip(ends).filter_map(|(from, until)| self.clipped_to(from, until, run)).collect()
     }
 }
 
@@ -199,6 +192,8 @@ pub(super) fn find_outages(
             run,
         ))
     };
+    // A protocol's deadline allows for several consecutive timeouts.
+    let timeout = Span(run.patience().0 / 4);
     let is_on_demand = window.write_paths(run).any(|change| change.path.on_demand.is_some());
     let outages_by_shard = infer_from_connectivity(run, window, &shards, needs_leader);
     for (index, inferred) in outages_by_shard.iter().enumerate() {
@@ -207,26 +202,28 @@ pub(super) fn find_outages(
         let known = inferred
             .iter()
             .filter_map(|outage| without_startup(outage, run, is_stuck).or_else(|| slow_start(outage)));
-        let without_idle_times =
-            |outage: Outage| match is_on_demand && !(is_stuck && outage.end_event.is_none()) {
-                true => outage.outside(&waiting_writes::idle_times(&outage, &writes, run, &state), run),
-                false => vec![outage],
-            };
-        let mut known = Vec::from_iter(known.flat_map(without_idle_times));
+        let known = known.filter_map(|outage| {
+            let may_recover = is_on_demand && !(is_stuck && outage.end_event.is_none());
+            match may_recover.then(|| state(outage.start_time()).on_demand_timeout(outage.shard)).flatten() {
+                Some(timeout) => waiting_requests::without_idle_start(outage, timeout, requests, run),
+                None => Some(outage),
+            }
+        });
+        // A proposal that was sent just before its proposer failed still arrives.
+        let is_in_flight = |outage: &Outage| {
+            matches!(outage.phases[..], [OutagePhase { cause: OutageCause::NoProposal(_), .. }])
+                && outage.length() <= run.plan().round_trip()
+        };
+        let known = Vec::from_iter(known.filter(|outage| !is_in_flight(outage)));
         // A lock request waits for timers whenever the lock is held.
         let further = match lock_holders.is_empty() {
             true => known
                 .iter()
-                .filter_map(|outage| waiting_writes::recovery_after(outage, &writes, run))
+                .filter_map(|own| waiting_requests::recovery_after(own, timeout, &writes, run))
                 .collect(),
-            false => abandoned_locks::find_outages(run, lock_holders, shards[index], &state),
+            false => abandoned_locks::find_outages(run, lock_holders, &writes, timeout, &state),
         };
-        for outage in further {
-            let covered = Vec::from_iter(known.iter().map(|known| (known.start_time(), known.until)));
-            known.extend(outage.outside(&covered, run));
-            known.sort_by_cached_key(|outage| outage.start_time().0);
-        }
-        known.dedup_by(|next, last| last.merge_if_adjacent(next));
+        let known = union(known, further, run);
         let mut own: Vec<Outage> = known
             .into_iter()
             .flat_map(|outage| split_at_successful_writes(outage, &writes, is_stuck, run))
@@ -271,6 +268,18 @@ pub(super) fn find_outages(
     }
     outages.sort_by_cached_key(|outage| outage.start_time().0);
     outages
+}
+
+/// Adds the parts of `further` outages that the `known` ones do not cover, and merges adjacent outages.
+fn union(mut known: Vec<Outage>, further: Vec<Outage>, run: &dyn SimulatedRun) -> Vec<Outage> {
+    for outage in further {
+        let starts = [Time(0)].into_iter().chain(known.iter().map(|own| own.until));
+        let gaps = starts.zip(known.iter().map(Outage::start_time).chain([outage.until]));
+        known.extend(Vec::from_iter(gaps.filter_map(|(from, until)| outage.clipped_to(from, until, run))));
+        known.sort_by_cached_key(|own| own.start_time().0);
+    }
+    known.dedup_by(|next, last| last.merge_if_adjacent(next));
+    known
 }
 
 /// Returns the short outage that marks a run as stuck at `end`. `state` is the connectivity at that time.

@@ -155,7 +155,8 @@ timers! {
         /// The operating system flushes the log.
         Writeback "flush timer" Shown by "writeback",
         /// The oldest session may have ended.
-        Session "session timer" Shown by "broker.session.timeout.ms",
+        Session "session timer" Shown by "broker.session.timeout.ms"
+            polls "Fence" as "wait for the session to expire" by "broker.session.timeout.ms",
     }
     else
     /// A timer of log shipping.

@@ -145,9 +145,11 @@ timers! {
         /// The operator makes this replica a primary.
         Promote "promote" Shown,
         /// A sentinel pings the servers.
-        Tick "ping timer" Hidden polls "SubjectivelyDown" as "failure detection" by "down-after-milliseconds",
+        Tick "ping timer" Hidden
+            polls "SubjectivelyDown" as "failure detection" by "down-after-milliseconds"
+            polls "ObjectivelyDown" as "wait for the next failover attempt" by "failover-timeout",
         /// A server flushes its file, or takes a snapshot.
-        Save "save" Hidden,
+        Save "save timer" Hidden,
     }
     else
     /// A timer of log shipping.

@@ -158,7 +158,7 @@ const COMMIT_WAIT_TIMER: TimerSpec = TimerSpec {
     label: text!("timer.CommitWait", "commit wait"),
     shown: true,
     settings: &["clock-error"],
-    polls: None,
+    polls: &[],
 };
 
 impl TimerKind for Timer {

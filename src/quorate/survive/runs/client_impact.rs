@@ -23,7 +23,10 @@ pub(super) fn successful_writes(run: &dyn SimulatedRun) -> Vec<(Time, Span)> {
 /// primary.
 pub(super) fn keeps_writing(run: &dyn SimulatedRun) -> bool {
     let recovery_start = run.plan().calm_from(run.end());
-    successful_writes(run).iter().any(|(at, _)| *at > recovery_start) && !RunSummary::of(run).ends_in_outage()
+    // A run may end in a passing outage, such as the turn of a dead proposer.
+    let summary = RunSummary::of(run);
+    successful_writes(run).iter().any(|(at, _)| *at > recovery_start)
+        && (!summary.ends_in_outage() || summary.recovery_time.is_some())
 }
 
 /// The number of acknowledged writes that a finished run has lost.
