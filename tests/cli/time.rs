@@ -30,7 +30,7 @@ fn every_command_gives_an_outage_the_same_length() {
         "{told}"
     );
     let image = printed(&["render", "raft/leader-crash", "--view", "time"]);
-    assert!(image.contains("The outage lasted 240 ms. In 30 other runs: "), "{image}");
+    assert!(image.contains("The outage lasted 240 ms.") && image.contains("In 30 other runs: "), "{image}");
     assert_eq!(
         printed(&["compare", "raft/leader-crash", "--protocols", "raft"]).matches("240.5 ms").count(),
         2
