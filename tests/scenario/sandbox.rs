@@ -3,6 +3,7 @@
 mod controls;
 mod picture;
 mod present;
+mod time_bar;
 mod truth;
 
 use crate::support::session::Apply;

@@ -66,6 +66,7 @@ impl Host {
             }
             Command::Playback(_)
             | Command::Explain(_)
+            | Command::TimeBar(_)
             | Command::Lesson(_)
             | Command::History(_)
             | Command::Open(_)

@@ -1,6 +1,6 @@
 //! Everything that a user can ask of a session, grouped by topic, and the results of asking.
 
-use super::{Edit, Selection, Side, Speed};
+use super::{Edit, Selection, Side, Speed, TimeBarCommand};
 use crate::catalogue::Entry;
 use crate::model::{NodeId, Time};
 use crate::scenario::{InputError, Scenario, ScenarioDifference};
@@ -17,6 +17,8 @@ pub enum Command {
     Playback(Playback),
     /// Requests an explanation of something that is displayed.
     Explain(ExplanationTopic),
+    /// Selects or visits the write or the outage that the time bar shows.
+    TimeBar(TimeBarCommand),
     /// Takes, presents or writes a lesson.
     Lesson(Lesson),
     /// Takes edits back, or makes them again.
@@ -188,6 +190,12 @@ pub enum Rejected {
 impl From<Playback> for Command {
     fn from(command: Playback) -> Self {
         Self::Playback(command)
+    }
+}
+
+impl From<TimeBarCommand> for Command {
+    fn from(command: TimeBarCommand) -> Self {
+        Self::TimeBar(command)
     }
 }
 

@@ -34,6 +34,7 @@ mod selection;
 mod state;
 #[cfg(test)]
 mod tests;
+mod time_bar;
 mod topology_edit;
 mod variant;
 
@@ -50,6 +51,7 @@ pub use playback::{PlaybackState, Speed};
 pub use reconcile::fill;
 pub use selection::Selection;
 pub use state::StateEdit;
+pub use time_bar::{ShownTimeBar, TimeBarCommand, TimeSubject};
 pub use topology_edit::TopologyEdit;
 pub use variant::{with_variant_title, without_borrowed_annotations};
 
@@ -129,6 +131,7 @@ pub struct Session {
     /// Whether the narration still belongs to an earlier run.
     is_narration_stale: bool,
     selection: Selection,
+    time_bar: time_bar::TimeBarState,
     changed: DirtyFlags,
 }
 
@@ -174,6 +177,7 @@ impl Session {
             explain_fn: |_, _| None,
             is_narration_stale: true,
             selection: Selection::Nothing,
+            time_bar: time_bar::TimeBarState::default(),
             changed: DirtyFlags { moment: true, run: true, progress: true },
             scenario,
         };
@@ -384,6 +388,7 @@ impl Session {
         self.compute(&mut || !has_computed && in_time());
         if self.playback.playing && !replays && !self.is_seek_pending() {
             match (self.playback.play_to_goal, self.playback.speed) {
+                _ if self.is_replaying_time_bar() => self.advance_replay(wall_ms),
                 _ if self.is_live() => self.play_live(wall_ms),
                 (Some(proof), _) => self.advance_to_goal(wall_ms, proof),
                 (None, Speed::Auto) => self.tick_narration(wall_ms),

@@ -3,22 +3,27 @@
 //!
 //! - The initial download calls only [`Session::perform_playback`].
 //! - The part `player` calls [`Session::perform`].
-//! - The part `rest` registers [`Editors`], through which `perform` edits scripts, real clusters and starting states.
+//! - The part `rest` registers [`Editors`], through which `perform` edits scripts, real clusters and starting states,
+//!   and controls the time bar.
 
 use super::narrator::QuestionResponse;
-use super::{Applied, Command, History, Lesson, Open, Playback, Rejected, Session, StateEdit, TopologyEdit};
+use super::{
+    Applied, Command, History, Lesson, Open, Playback, Rejected, Session, StateEdit, TimeBarCommand,
+    TopologyEdit,
+};
 use crate::model::late::{FunctionTable, LazyTable};
 use crate::scenario::{InputError, read};
 use crate::sim::RunPosition;
 use crate::survive::Cluster;
 use crate::tell::TopicExplanation;
 
-/// The editing code that an embedded story does not need.
+/// The commands that an embedded story does not need.
 pub(super) struct Editors {
     pub(super) script: fn(&mut Session, &str) -> Result<Applied, Rejected>,
     pub(super) state: fn(&mut Session, StateEdit) -> Result<Applied, Rejected>,
     pub(super) topology: fn(&mut Session, &TopologyEdit) -> Result<Applied, Rejected>,
     cluster: fn(&mut Session, &Cluster) -> Result<(), InputError>,
+    time_bar: fn(&mut Session, TimeBarCommand),
 }
 
 impl FunctionTable for Editors {
@@ -27,6 +32,7 @@ impl FunctionTable for Editors {
         state: Session::edit_starting_state,
         topology: Session::edit_topology_and_cluster,
         cluster: Session::open_cluster,
+        time_bar: Session::perform_time_bar,
     };
 }
 
@@ -44,8 +50,14 @@ impl Session {
     /// # Errors
     /// If the command would change a locked field, or make the scenario invalid. The scenario then stays as it is.
     pub fn perform(&mut self, command: Command) -> Result<Applied, Rejected> {
+        if !matches!(command, Command::Playback(_) | Command::TimeBar(_)) {
+            self.leave_time_bar();
+        }
         match command {
             Command::Playback(command) => self.perform_playback(command),
+            Command::TimeBar(command) => {
+                EDITORS.get().into_iter().for_each(|rest| (rest.time_bar)(self, command))
+            }
             Command::Explain(topic) => {
                 (self.explanation, self.pending_explanation, self.explain_fn) =
                     (None, Some(topic), TopicExplanation::of);
@@ -70,6 +82,7 @@ impl Session {
         if moves && !self.try_close_state_editor() {
             return;
         }
+        self.update_time_bar_for(command);
         // Moving the playhead cancels the replay that demonstrates a reached goal.
         if matches!(command, Seek(_) | SeekPast(_) | Tell(..0)) && self.is_playing_to_goal() {
             (self.playback.playing, self.playback.play_to_goal) = (false, None);

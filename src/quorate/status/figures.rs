@@ -14,7 +14,7 @@ use crate::view::weights_matter;
 /// Changes that follow each other within this time are compared with the cluster before the first of them.
 const SERIES_GAP_MAX: Span = Span::ms(500);
 
-/// The two figures that the sandbox shows below the weights.
+/// The two figures that the sandbox compares before and after a change.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct LiveFigures {
     /// The time from request to reply of the last successful write.

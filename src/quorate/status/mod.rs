@@ -10,6 +10,7 @@
 crate::model::translations!(crate::status);
 
 pub(crate) mod changes;
+mod earlier;
 mod facts;
 mod figures;
 pub(crate) mod steps;

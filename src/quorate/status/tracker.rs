@@ -1,5 +1,6 @@
 //! Caches the summary and status of a live run, and recomputes them only when they may have changed.
 
+use super::earlier::prepend_earlier;
 use super::{LiveFigures, LiveStatus, LiveStep, StatusContext};
 use crate::model::Time;
 use crate::model::late::{FunctionTable, LazyTable};
@@ -7,6 +8,7 @@ use crate::model::picture::Layout;
 use crate::scenario::{LocalizedText, Scenario};
 use crate::sim::{Frame, SimulatedRun};
 use crate::verdict::{RecentSummary, RunSummary};
+use std::cell::OnceCell;
 
 /// Lazily loaded functions that are not in the initial wasm download.
 struct StatusFunctions {
@@ -31,6 +33,8 @@ pub fn fill() {
 #[derive(Default)]
 pub(crate) struct StatusTracker {
     recent_summary: Option<RecentSummary>,
+    /// A summary of the whole run, which is computed on demand, and at most once for each position of the window.
+    whole_summary: OnceCell<RunSummary>,
     status: Option<LiveStatus>,
     /// The event for which the status was computed, and whether a violation happens at that time. It is `None`
     /// after the run is replaced.
@@ -46,8 +50,21 @@ impl StatusTracker {
         self.status.as_ref()
     }
 
-    pub(crate) fn summary(&self) -> Option<&RunSummary> {
-        Some(&self.recent_summary.as_ref()?.summary)
+    /// Returns a summary of `run` since `from`, as it was known at `until`.
+    pub(crate) fn summary_between(
+        &self,
+        run: &dyn SimulatedRun,
+        from: Time,
+        until: Time,
+    ) -> Option<RunSummary> {
+        let recent = self.recent_summary.as_ref()?;
+        let (mut summary, start) = (recent.summary.clipped_to(from, until), recent.window.from);
+        let is_cut = summary.outages.first().is_some_and(|outage| outage.start_time() <= start);
+        if start > Time(0) && (from < start || is_cut) {
+            let whole = self.whole_summary.get_or_init(|| RunSummary::without_recovery_check(run));
+            prepend_earlier(&mut summary, whole.clipped_to(from, until), start);
+        }
+        Some(summary)
     }
 
     /// Marks the status as outdated because the run is being replaced. The old status is kept until the new run is
@@ -89,8 +106,12 @@ impl StatusTracker {
         }
         let recent = self.recent_summary.get_or_insert_default();
         let key = Some((frame.event, run.violations().iter().any(|violation| violation.at == frame.at)));
+        let window_start = recent.window.from;
         if !recent.update(run, frame.at) && self.cache_key == key {
             return None;
+        }
+        if self.cache_key.is_none() || window_start != recent.window.from {
+            self.whole_summary.take();
         }
         let now =
             StatusContext { scenario, layout, run, frame, summary: &recent.summary, window: &recent.window };

@@ -7,6 +7,7 @@
 //! | progress of a quorum | `QuorumTally` |
 //! | nodes, logs, quorums and messages at a moment | `scene`, which [`crate::draw::ClusterDiagram`] draws |
 //! | the round at a moment, in a line | `CurrentRound` |
+//! | the vote that completes a quorum | `deciding_vote` |
 //! | rounds and messages in order | `sequence`, which it also draws |
 //! | role and health of each node over time | [`LaneHistory`] |
 //! | effect of a change on the run | [`ComparableSummary`] |
@@ -32,6 +33,7 @@ mod caption;
 mod checks;
 pub(crate) mod commands;
 mod current_round;
+mod deciding_vote;
 mod fault_bars;
 mod flights;
 mod gist;
@@ -61,6 +63,7 @@ pub(crate) use caption::{is_describable, violation_caption};
 pub use checks::{CheckStatus, StatusStyle, lagging_nodes, property_result_time};
 pub use current_round::CurrentRound;
 pub(crate) use current_round::register_round_describer;
+pub(crate) use deciding_vote::deciding_vote;
 pub use fault_bars::{FaultBarRect, TimelineFaultBar, fault_windows};
 pub use flights::MessageColour;
 pub(crate) use flights::message_hue;

@@ -80,6 +80,7 @@ const fn keeps_outcome_bar(command: &Command) -> bool {
         } | Command::History(History::Undo | History::Redo)
             | Command::Lesson(Lesson::Answer(_) | Lesson::LeaveGoal)
             | Command::Explain(_)
+            | Command::TimeBar(_)
     )
 }
 

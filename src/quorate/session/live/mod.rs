@@ -160,7 +160,13 @@ impl Session {
     /// Returns a summary of the live run between `from` and the playhead.
     #[must_use]
     pub fn summary_since(&self, from: Time) -> Option<RunSummary> {
-        Some(self.live.as_ref()?.status_tracker.summary()?.clipped_to(from, self.frame().at))
+        self.live.as_ref()?.status_tracker.summary_between(self.run(), from, self.frame().at)
+    }
+
+    /// Returns the time up to which the timeline reveals events. A live run hides its future.
+    #[must_use]
+    pub fn revealed_until(&self) -> Time {
+        if self.is_live() && self.what_changed().is_none() { self.frame().at } else { self.run().end() }
     }
 
     /// Whether the playhead is at the end of a live run that cannot grow any further.
