@@ -29,7 +29,7 @@ pub(crate) struct LazyFunctions {
     pub(crate) render_changes_table: fn(&PanelProps) -> Html,
     /// Renders the buttons below the status of a live run.
     pub(crate) render_live_actions: fn(&PanelProps) -> Html,
-    /// Renders the figures and sliders below the weights of a live run.
+    /// Renders the figure and the sliders below the weights of a live run.
     pub(crate) render_live_conditions: fn(&PanelProps) -> Html,
     /// Explains why the edited run differs from the original.
     pub(crate) describe_change_cause: fn(&Host, Lang) -> String,

@@ -383,7 +383,7 @@ impl Host {
         self.inner.lazy_functions.get().map(|rest| (rest.render_live_actions)(panel)).unwrap_or_default()
     }
 
-    /// Renders the figures and sliders below the weights of a live run.
+    /// Renders the figure and the sliders below the weights of a live run.
     pub(crate) fn render_live_conditions(&self, panel: &PanelProps) -> Html {
         self.inner.lazy_functions.get().map(|rest| (rest.render_live_conditions)(panel)).unwrap_or_default()
     }
@@ -607,6 +607,11 @@ impl Host {
     /// Returns whether the run is narrated rather than shown in the Details view.
     pub(crate) fn is_narrated(&self) -> bool {
         self.inner.is_narrated.get()
+    }
+
+    /// Returns whether the page shows a time bar, or keeps room for one.
+    pub(crate) fn has_time_bar(&self) -> bool {
+        self.is_narrated() && !self.is_embedded() && self.read(Session::has_time_bar)
     }
 
     /// Returns the multiplier for the time that a caption is shown.

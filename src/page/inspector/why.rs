@@ -7,9 +7,7 @@ use crate::words::{self, localize};
 use quorate::model::{Lang, Time};
 use quorate::session::{Playback, Session};
 use quorate::tell::{CausalStep, causes};
-use quorate::verdict::RunSummary;
 use quorate::view::record_caption;
-use std::sync::Arc;
 use yew::prelude::*;
 
 /// The maximum number of steps shown in the chain of causes.
@@ -29,8 +27,7 @@ pub(crate) fn WhyTab(props: &PanelProps) -> Html {
     let PanelProps { host, lang, .. } = props;
     let lang = *lang;
     let (reasons, earlier) = host.read(|session| {
-        let summary =
-            session.summary_since(Time(0)).map(Arc::new).or_else(|| RunSummary::if_finished(session.run()));
+        let summary = session.summary_at_playhead();
         let outages = summary.as_ref().map_or(&[][..], |summary| &summary.outages);
         let chain = causes(session.run(), outages, session.frame().event);
         let shown = chain

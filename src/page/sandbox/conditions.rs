@@ -1,49 +1,22 @@
-//! What a live run shows below its weights: the two figures, the sliders for the network, and the link to a what-if.
-//! This module is loaded lazily.
+//! What a live run shows below its weights: the crashes that it survives, the sliders for the network, and the
+//! link to a what-if. This module is loaded lazily.
 
 use crate::controls::{Slider, SliderScale};
 use crate::host::PanelProps;
-use quorate::model::{Lang, OutageCause, Span, Text, said};
+use quorate::model::{Lang, OutageCause, Text, said};
 use quorate::scenario::NetworkCondition;
 use quorate::session::{Command, Edit, VotesEdit};
 use quorate::status::{LiveStatus, ServiceState};
 use std::cmp::Ordering;
 use yew::prelude::*;
 
-/// The text of a figure that has no value.
+/// The text of the figure if it has no value.
 const UNKNOWN: &str = "–";
 /// Each slider's condition, name and unit, and the value of one step.
 const SLIDERS: [(NetworkCondition, Text, &str, u64); 2] = [
     (NetworkCondition::Delay, text!("Extra delay"), " ms", 10),
     (NetworkCondition::Loss, text!("Message loss"), "%", 5),
 ];
-
-/// Renders a figure. `trend` says whether it is better (`Greater`) or worse than it was.
-fn render_figure(name: Text, value: String, earlier: Option<String>, trend: Ordering, lang: Lang) -> Html {
-    let tone = match trend {
-        Ordering::Greater => "good",
-        Ordering::Equal => "",
-        Ordering::Less => "bad",
-    };
-    let earlier = earlier.map(|value| said!(lang, "(was {value})", value));
-    html! { <div class={tone}><dt>{ name.get(lang) }</dt><dd><b>{ value }</b>{ " " }<small>{ earlier }</small></dd></div> }
-}
-
-fn render_write_time(status: &LiveStatus, lang: Lang) -> Html {
-    let ms = |time: Span| (time.0 + 500) / 1_000;
-    let (now, earlier) =
-        (status.facts.figures.write_time, status.earlier_figures.and_then(|own| own.write_time));
-    let (value, trend) = match (now, earlier) {
-        _ if status.facts.state.is_blocked() => (said!(lang, "waiting"), Ordering::Less),
-        (None, _) => (UNKNOWN.to_owned(), Ordering::Equal),
-        // Delays are random, so a small difference means nothing.
-        (Some(now), Some(earlier)) if 2 * now.0.max(earlier.0) > 3 * now.0.min(earlier.0) => {
-            (format!("{} ms", ms(now)), earlier.cmp(&now))
-        }
-        (Some(now), _) => (format!("{} ms", ms(now)), Ordering::Equal),
-    };
-    render_figure(text!("Last write"), value, earlier.map(|time| format!("{} ms", ms(time))), trend, lang)
-}
 
 fn render_spare_crashes(status: &LiveStatus, lang: Lang) -> Html {
     let earlier = status.earlier_figures.and_then(|own| own.spare_crashes);
@@ -63,7 +36,13 @@ fn render_spare_crashes(status: &LiveStatus, lang: Lang) -> Html {
             (value, if is_exhausted { Ordering::Less } else { count.cmp(&earlier.unwrap_or(count)) })
         }
     };
-    render_figure(text!("Still survives"), value, earlier.map(|count| count.to_string()), trend, lang)
+    let tone = match trend {
+        Ordering::Greater => "good",
+        Ordering::Equal => "",
+        Ordering::Less => "bad",
+    };
+    let earlier = earlier.map(|value| said!(lang, "(was {value})", value));
+    html! { <div class={tone}><dt>{ text!("Still survives").get(lang) }</dt><dd><b>{ value }</b>{ " " }<small>{ earlier }</small></dd></div> }
 }
 
 pub(crate) fn render_conditions(PanelProps { host, lang, .. }: &PanelProps) -> Html {
@@ -71,7 +50,7 @@ pub(crate) fn render_conditions(PanelProps { host, lang, .. }: &PanelProps) -> H
     let figures = host.read(|session| {
         let status = session.status().filter(|_| !session.scenario().clients.is_empty())?;
         let has_quorums = session.are_votes_live() && !session.scenario().thresholds.is_empty();
-        Some(html! { <>{ render_write_time(status, lang) }if has_quorums { { render_spare_crashes(status, lang) } }</> })
+        has_quorums.then(|| render_spare_crashes(status, lang))
     });
     let slider = |(condition, name, unit, step): (NetworkCondition, Text, &str, u64)| {
         let value = host

@@ -107,11 +107,14 @@ pub(crate) fn uses_weights(lab: &DisplayedRun) -> bool {
 }
 
 /// Returns the event at which the scene has annotations: a step of a story or of a presentation, or the event at which
-/// a goal, a violation or an embedded run stands still.
+/// a goal, a violation, a replay or an embedded run stands still.
 fn annotated_event(host: &Host, session: &Session, is_narrated: bool, lang: Lang) -> Option<u32> {
     let is_annotated_when_paused = matches!(session.selection(), Selection::Violation(_))
         || (host.is_embedded() || is_narrated && session.goal().is_some()) && !session.is_live();
-    if is_annotated_when_paused && !session.playback().playing || session.live_step().is_some() {
+    if is_annotated_when_paused && !session.playback().playing
+        || session.live_step().is_some()
+        || session.is_at_deciding_vote()
+    {
         return Some(session.frame().event);
     }
     (is_narrated && !session.is_live()).then(|| Some(session.telling(lang)?.stop.event))?

@@ -271,6 +271,11 @@ pub(crate) fn ClusterDiagram(props: &ClusterDiagramProps) -> Html {
         .clone()
         .filter(|round| !round.title.is_empty())
         .map(|round| html! { <><b>{ &round.title }</b>{ &round.progress }</> });
+    // The winner may start its next round in the same event, but that is not what the replay is waiting at.
+    let vote = host
+        .read(Session::is_at_deciding_vote)
+        .then(|| html! { <b>{ crate::words::DECIDING_VOTE.get(lang) }</b> });
+    let round = vote.or(round);
     let bar = views::render_view_bar(
         host,
         &live,

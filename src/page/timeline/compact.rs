@@ -110,7 +110,7 @@ pub(crate) fn CompactTimeline(props: &CompactTimelineProps) -> Html {
         });
     }
     let (end, is_live, known) =
-        host.read(|session| (session.seekable_end(), session.is_live(), recent::revealed_until(session)));
+        host.read(|session| (session.seekable_end(), session.is_live(), session.revealed_until()));
     let plain = Lanes::new(width, 1.0, 1, *shown.borrow(), scale);
     let lanes = Lanes {
         left: if width < 560.0 { 10.0 } else { ROW_LABEL_WIDTH_PX * scale },
@@ -345,7 +345,7 @@ fn layout_fault_bars(
     lang: Lang,
 ) -> Vec<TimelineFaultBar> {
     let scenario = session.scenario();
-    let (known, end) = (recent::revealed_until(session), lanes.end());
+    let (known, end) = (session.revealed_until(), lanes.end());
     let all = Lanes { nodes: scenario.instances(), from: 0.0, ..*lanes };
     let marks = quorate::view::fault_windows(&scenario.faults, &all, end, lang).into_iter();
     // Faults that overlap in time go on different rows.

@@ -95,7 +95,7 @@ fn ActionMarkers(props: &ActionMarkersProps) -> Html {
             Some((place, hand, node, from, at.min(end), hit == Some(None)))
         })
         .collect();
-    let known = host.read(super::recent::revealed_until);
+    let known = host.read(Session::revealed_until);
     shown.retain(|(.., from, at, _)| lanes.shows(at.0 as f64) && *from.min(at) <= known);
     let is_listed = |at: Time| lanes.shows(at.0 as f64) && at <= known && host.read(Session::is_live);
     let changes =

@@ -1,7 +1,6 @@
-//! The visible time range of a live run, which shows the recent past and hides the future.
+//! The visible time range of a live run, which shows the recent past.
 
 use quorate::model::Time;
-use quorate::session::Session;
 
 /// The duration that a live run's timeline shows, as (on a narrow screen, on a wide screen).
 const VISIBLE_DURATIONS_US: (f64, f64) = (1_500_000.0, 3_000_000.0);
@@ -21,13 +20,4 @@ pub(super) fn visible_range((from, until): (f64, f64), playhead: Time, width: f6
     }
     let from = ((at / step).floor() - 4.0).max(0.0) * step;
     (from, from + length)
-}
-
-/// Returns the time up to which the timeline reveals events.
-pub(super) fn revealed_until(session: &Session) -> Time {
-    if session.is_live() && session.what_changed().is_none() {
-        session.frame().at
-    } else {
-        session.run().end()
-    }
 }

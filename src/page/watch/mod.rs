@@ -4,6 +4,7 @@
 mod goal;
 mod presenter_overlay;
 mod previous_answer;
+mod time_bar;
 mod votes;
 
 use crate::class::words::HAND_IN;
@@ -27,6 +28,7 @@ use quorate::session::{
 };
 use quorate::view::{self, Caption};
 use std::rc::Rc;
+pub(crate) use time_bar::TimeBarView;
 pub(crate) use votes::VotesPanel;
 use yew::prelude::*;
 
@@ -40,6 +42,8 @@ pub(crate) struct WatchViewProps {
     pub(crate) panel: PanelProps,
     pub(crate) mode: PageMode,
     pub(crate) on_mode: Callback<PageMode>,
+    /// The time bar, once its code is loaded.
+    pub(crate) time_bar: Option<Html>,
 }
 
 /// An overlay with which a presenter covers the diagram.
@@ -248,6 +252,7 @@ pub(crate) fn WatchView(props: &WatchViewProps) -> Html {
             <section class="page-stage" aria-label={words::STAGE.get(lang)}>
                 <ClusterDiagram key={mode.name()} host={host.clone()} {version} {lang} told=true {has_votes} {is_presented} {menus} />
             </section>
+            if host.has_time_bar() { <div class="time-bar">{ props.time_bar.clone() }</div> }
             <section class="say" {onfocusin} {onfocusout}>{ if is_live { sandbox::render_panel(panel) } else { render_caption(props, &snapshot, (*next).as_ref()) } }</section>
             if has_votes && !is_sandbox { <div class="watch-tabs">{ tab(words::TIMELINE, false) }{ tab(host.read(votes::title), true) }</div> }
             <section class="page-time watch-time" aria-label={words::TIMELINE.get(lang)}>

@@ -84,5 +84,9 @@ super::words! {
     CHANGE_NEEDS_BOTH: "The change needs a quorum of both the old and the new votes.";
     CLUSTER_RESTORED: "Your cluster from last time was restored. “Start again” resets it.";
     RUN_FULL: "This run has reached its size limit. Start again to keep playing.";
+    TIME_BAR: "Where the time went";
+    TIME_BAR_WAS: "(was {time})";
+    TIME_BAR_REPLAY: "Replay";
+    DECIDING_VOTE: "This vote completes the quorum.";
     EMBED_LIVE_FIGURE: "A figure cannot be live. Remove either `vary` or `live`.";
 }

@@ -1,6 +1,7 @@
 //! The entry point of the Watch view, and the wasm part for a first visit.
 
 use super::App;
+use super::rest::full_page_functions;
 use crate::platform::parts::{self, Missing, later};
 use crate::watch::WatchView;
 use quorate::model::late::{FunctionTable, LazyTable};
@@ -10,7 +11,8 @@ struct RenderWatchView(fn(&App) -> Html);
 
 impl FunctionTable for RenderWatchView {
     const TABLE: &'static Self = &Self(|app| {
-        html! { <WatchView panel={app.panel_props()} mode={app.mode} on_mode={&app.callbacks.set_mode} /> }
+        let time_bar = full_page_functions().map(|rest| (rest.view_time_bar)(app));
+        html! { <WatchView panel={app.panel_props()} mode={app.mode} on_mode={&app.callbacks.set_mode} {time_bar} /> }
     });
 }
 

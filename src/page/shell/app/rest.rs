@@ -31,7 +31,7 @@ use crate::shell::tools::{ToolsMenu, dialog_needs_simulation};
 use crate::stage::run_diagrams::RunDiagrams;
 use crate::survive::{self, FaultTolerancePanel};
 use crate::timeline::Timeline;
-use crate::watch::{PresenterOverlayView, VotesPanel};
+use crate::watch::{PresenterOverlayView, TimeBarView, VotesPanel};
 use crate::words::{self, localize};
 use quorate::model::late::{FunctionTable, LazyTable};
 use quorate::model::{Lang, Time};
@@ -64,6 +64,8 @@ pub(super) struct FullPageFunctions {
     pub(super) view: fn(&App, &Context<App>) -> Html,
     /// Renders the run status and the tools menu for the header.
     pub(super) view_header_items: fn(&App) -> (Html, Html),
+    /// Renders the time bar, which embeds do not have.
+    pub(super) view_time_bar: fn(&App) -> Html,
     /// Renders the open dialog and the presenter's overlay.
     pub(super) view_overlays: fn(&App, &Context<App>) -> Html,
     /// Reacts to changes in the session. The flag says whether the user has just acted.
@@ -80,6 +82,7 @@ impl FunctionTable for FullPageFunctions {
         update,
         view,
         view_header_items,
+        view_time_bar: |app| html! { <TimeBarView ..app.panel_props() /> },
         view_overlays,
         on_session_change,
         start_page: |root| spawn_local(start_page(root)),

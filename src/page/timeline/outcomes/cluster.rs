@@ -1,10 +1,12 @@
 //! Draws the leaders, lock holders and outages of a run. The row has one horizontal band per shard and one for locks.
 
-use super::{OutcomeRowPainter, group_with_tooltip};
+use super::{OutcomeRowPainter, Target, group_with_tooltip};
+use quorate::critical_path::format_length;
 use quorate::draw::{Shape, round};
 use quorate::explain::RunFact;
 use quorate::model::{ArgKind, OutageCause, Text, Time, said};
-use quorate::verdict::{Finding, RolePeriod, RunResult, RunSummary};
+use quorate::session::TimeSubject;
+use quorate::verdict::{Finding, Outage, RolePeriod, RunResult, RunSummary};
 use quorate::view::hue;
 use quorate::wording::outage;
 
@@ -13,6 +15,8 @@ const LABELLED_BAR_HEIGHT_PX_MIN: f64 = 9.5;
 /// The minimum drawn width of a leader or outage bar. A narrower bar is skipped if it ends within this distance of
 /// the previous one.
 const BAR_RESOLUTION_PX: f64 = 2.0;
+/// The minimum width of the area in which an outage can be selected.
+const TARGET_WIDTH_PX_MIN: f64 = 12.0;
 
 /// The top and height of a horizontal band in the row.
 type TopAndHeight = (f64, f64);
@@ -27,6 +31,8 @@ struct PeriodBar {
     label_candidates: Vec<String>,
     /// The start and end of the longest part of this bar that no outage covers. The label is placed there.
     uncovered_period: (Time, Time),
+    /// The outage of which the bar is a part.
+    subject: Option<TimeSubject>,
 }
 
 /// Returns the longest part of a period that no bar covers. The bars must be sorted by start time.
@@ -87,9 +93,28 @@ impl OutcomeRowPainter<'_> {
                 class,
                 label_candidates: vec![text.with(self.lang, &[("node", &node)]), node],
                 uncovered_period,
+                subject: None,
             });
         }
         bars
+    }
+
+    /// Links the bars of an outage to it, and gives the longest one the outage's length if it has ended by `end`.
+    fn label_outage(&self, outage: &Outage, bars: &mut [PeriodBar], end: Time) {
+        let [first, last] =
+            [outage.start_time(), outage.until].map(|at| bars.partition_point(|bar| bar.from < at));
+        let bars = &mut bars[first..last];
+        bars.iter_mut().for_each(|bar| bar.subject = Some(outage.into()));
+        let has_ended = outage.end_event.is_some() && outage.until <= end;
+        let Some(bar) = bars.iter_mut().max_by_key(|bar| bar.until - bar.from).filter(|_| has_ended) else {
+            return;
+        };
+        let mut length = format_length(outage.length());
+        if bar.until - bar.from < outage.length() {
+            length = said!(self.lang, "{length} in total", length);
+        }
+        let labels = Vec::from_iter(bar.label_candidates.iter().map(|label| format!("{label} · {length}")));
+        bar.label_candidates.splice(..0, labels.into_iter().chain([length]));
     }
 
     fn layout_bars(&self, run: &RunSummary, epochs: ArgKind, (top, height): TopAndHeight) -> Vec<PeriodBar> {
@@ -97,11 +122,8 @@ impl OutcomeRowPainter<'_> {
         let height = height / (run.shards.len() + usize::from(!run.lock_holders.is_empty())).max(1) as f64;
         let band = |index: usize| (top + height * index as f64, height);
         for (index, shard) in run.shards.iter().enumerate() {
-            let periods = run
-                .outages
-                .iter()
-                .filter(|outage| outage.shard == *shard)
-                .flat_map(|outage| outage.merged_periods());
+            let own_outages = run.outages.iter().filter(|outage| outage.shard == *shard);
+            let periods = own_outages.clone().flat_map(|outage| outage.merged_periods());
             let mut last = 0.0;
             let outage = |(from, until, cause): (Time, Time, OutageCause)| {
                 let until = Some(until.min(end))
@@ -139,6 +161,7 @@ impl OutcomeRowPainter<'_> {
                     class: "outage".into(),
                     label_candidates,
                     uncovered_period: (from, until),
+                    subject: None,
                 })
             };
             let mut outages: Vec<PeriodBar> = periods.filter_map(outage).collect();
@@ -154,6 +177,7 @@ impl OutcomeRowPainter<'_> {
                 }
                 joins
             });
+            own_outages.for_each(|outage| self.label_outage(outage, &mut outages, end));
             let leaders = run.leaders.iter().filter(|tenure| shard.contains(tenure.node));
             bars.extend(self.role_period_bars(
                 leaders,
@@ -179,6 +203,7 @@ impl OutcomeRowPainter<'_> {
                 class: "reign tone-good".into(),
                 label_candidates,
                 uncovered_period: (from, end),
+                subject: None,
             });
         }
         bars
@@ -228,7 +253,14 @@ impl OutcomeRowPainter<'_> {
             let label = self
                 .fit_label("", room, bar.band.0 + bar.band.1 / 2.0 - 0.5, &texts)
                 .filter(|_| bar.band.1 >= LABELLED_BAR_HEIGHT_PX_MIN * self.lanes.scale);
-            let body = rect("", self.time_to_x(bar.from), self.time_to_x(bar.until), bar.band);
+            let (left, right) = (self.time_to_x(bar.from), self.time_to_x(bar.until));
+            let (body, width) = (rect("", left, right, bar.band), (right - left).max(TARGET_WIDTH_PX_MIN));
+            let area = [(left + right - width) / 2.0, bar.band.0 - 1.0, width, bar.band.1 + 1.0];
+            self.targets.borrow_mut().extend(bar.subject.map(|subject| Target {
+                subject,
+                name: describe(bar),
+                area,
+            }));
             group_with_tooltip(&bar.class, describe(bar), [body].into_iter().chain(label).collect())
         }));
         let is_uneventful = self.next_question_at.is_none()

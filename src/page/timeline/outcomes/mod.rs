@@ -2,6 +2,7 @@
 
 mod cluster;
 mod requests;
+mod targets;
 
 use super::compact::row_label;
 use crate::canvas::shapes::render_memoised;
@@ -9,10 +10,13 @@ use crate::host::sliced::run_cache_key;
 use crate::host::{ByAddress, Host, OutcomesProps};
 use quorate::draw::{Shape, fault_label_width};
 use quorate::model::{Lang, Time};
+use quorate::session::Session;
 use quorate::verdict::RunSummary;
 use quorate::view::Lanes;
+use std::cell::RefCell;
 use std::rc::Rc;
 use std::sync::Arc;
+use targets::{Target, render_targets};
 use yew::prelude::*;
 
 /// The maximum number of items in a row's description for screen readers.
@@ -26,6 +30,8 @@ struct OutcomeRowPainter<'a> {
     /// The time of the story's next unanswered quiz question. Later outcomes are hidden so that they do not give
     /// away the answer.
     next_question_at: Option<Time>,
+    /// The writes and outages that have been drawn.
+    targets: RefCell<Vec<Target>>,
 }
 
 impl OutcomeRowPainter<'_> {
@@ -74,7 +80,7 @@ fn OutcomeRows(OutcomesProps { panel, lanes, height }: &OutcomesProps) -> Html {
         let original = session.what_changed().map(|changed| Arc::clone(&changed.comparison.original));
         let key = (
             run_cache_key(session, session.run()),
-            super::recent::revealed_until(session),
+            session.revealed_until(),
             session.status().is_some(),
             ByAddress(Rc::clone(session.focused().scenario())),
         );
@@ -89,7 +95,8 @@ fn OutcomeRows(OutcomesProps { panel, lanes, height }: &OutcomesProps) -> Html {
                 .or_else(|| is_computed.then(|| Arc::new(RunSummary::without_recovery_check(run))));
             Some((summary?, run.spec().epoch.kind))
         })?;
-        let canvas = OutcomeRowPainter { host, lanes, lang, next_question_at: question };
+        let canvas =
+            OutcomeRowPainter { host, lanes, lang, next_question_at: question, targets: RefCell::default() };
         let (own, y) = if original.is_some() { (text!("Yours"), 0.43) } else { (text!("Requests"), 0.32) };
         let mut shapes = vec![
             row_label(own.get(lang), y * height, &lanes),
@@ -101,7 +108,16 @@ fn OutcomeRows(OutcomesProps { panel, lanes, height }: &OutcomesProps) -> Html {
             shapes.push(row_label(text!("Original").get(lang), 0.14 * height, &lanes));
             shapes.push(canvas.draw_requests_row(original, true, 0.14 * height));
         }
-        Some(html! { <g>{ for shapes.into_iter().map(render_memoised) }</g> })
+        let mut targets = canvas.targets.into_inner();
+        targets.sort_by_cached_key(|target| target.area[0] as u64);
+        Some((html! { <g>{ for shapes.into_iter().map(render_memoised) }</g> }, targets))
     });
-    html! { <g class="outcomes">{ (*rows).clone() }</g> }
+    let is_selectable = host.has_time_bar() && !host.read(Session::is_asked);
+    let targets = rows.iter().find(|(_, targets)| is_selectable && !targets.is_empty());
+    html! {
+        <g class="outcomes">
+            { (*rows).as_ref().map(|(shapes, _)| shapes.clone()) }
+            if let Some((_, targets)) = targets { { render_targets(host, targets, lang) } }
+        </g>
+    }
 }

@@ -1,6 +1,6 @@
 //! Draws the requests of a run. Each outcome has a shape as well as a colour.
 
-use super::{OutcomeRowPainter, group_with_tooltip};
+use super::{OutcomeRowPainter, Target, group_with_tooltip};
 use quorate::draw::{Shape, round};
 
 use quorate::model::{Lang, Outcome, Text, said};
@@ -172,11 +172,13 @@ impl OutcomeRowPainter<'_> {
                 });
             let label = self.draw_marker_label(request, (x, y), radius);
             let shapes = [style.marker_shape((x, y), radius), label];
-            group_with_tooltip(
-                class,
-                self.host.apply_names(&describe_request(request, style, lang)),
-                shapes.into_iter().chain(note).collect(),
-            )
+            let name = self.host.apply_names(&describe_request(request, style, lang));
+            if request.is_write() && !is_original && style != RequestStyle::OutcomeHidden {
+                let reach = 1.3 * radius;
+                let area = [x - reach, y - reach, 2.0 * reach, 2.0 * reach];
+                self.targets.borrow_mut().push(Target { subject: request.into(), name: name.clone(), area });
+            }
+            group_with_tooltip(class, name, shapes.into_iter().chain(note).collect())
         }));
         let none = all.is_empty().then(|| said!(lang, "no requests"));
         shapes.extend(

@@ -16,6 +16,7 @@ const picker = (page, name) => page.getByRole("combobox", { name, exact: true })
 const slider = (page, name) => page.getByRole("slider", { name, exact: true });
 const note = (page) => page.getByRole("region", { name: "Votes" }).getByRole("status");
 const figure = (page, name) => page.locator(".live-figures > div", { hasText: name }).getByRole("definition");
+const lastWrite = (page) => page.locator(".time-head");
 const changes = (page) => page.getByRole("region", { name: "Timeline" }).getByRole("img", { name: /^weights / });
 
 /** Opens the sandbox at four times its speed. Returns the page, and counts from then on how often playback stops. */
@@ -118,16 +119,16 @@ for (const [screen, options] of Object.entries(SCREENS)) {
 
   test(`weights make writes five times faster, and expose a failure, on a ${screen}`, { tag: screen === "laptop" ? "@smoke" : [] }, async ({ visitor }) => {
     const page = await visit(visitor, options);
-    const writeMs = async () => parseInt(await figure(page, "Last write").textContent());
+    const writeMs = async () => Number((await lastWrite(page).textContent()).match(/took ([\d.]+) ms/)[1]);
     await picker(page, "Where the nodes are").selectOption("Three regions");
     await expect(status(page)).toContainText(/Every write waits for West\..*losing it would then stop the cluster/);
     await expect(figure(page, "Still survives")).toHaveText("2 crashes");
-    await expect(figure(page, "Last write")).toHaveText(/^\d+ ms\s*$/);
+    await expect(lastWrite(page)).toHaveText(/^Write “\w+” took \d+ ms\.\s*$/);
     const slowMs = await writeMs();
     await button(page, "Give East more votes").click();
     await expect(status(page)).toContainText("Writes wait only for East");
     await expect.poll(writeMs).toBeLessThanOrEqual(slowMs / 5);
-    await expect(figure(page, "Last write")).toHaveText(/^\d+ ms \(was \d{2,} ms\)$/);
+    await expect(lastWrite(page)).toHaveText(/^Write “\w+” took [\d.]+ ms\. \(was \d{2,} ms\)$/);
     await expect(figure(page, "Still survives")).toHaveText("1 crash (was 2)");
     await button(page, "Crash East").click();
     await expect(status(page)).toContainText("no quorum (votes reachable: 3, needed: 4)");
@@ -166,7 +167,7 @@ test("extra delay prevents any leader, and the panel says why", async ({ visitor
   await slider(page, "Extra delay").press("End");
   await expect(slider(page, "Extra delay")).toHaveAttribute("aria-valuetext", "500 ms");
   await expect(status(page)).toContainText(/No lasting leader is elected, because a round trip between nodes takes up to \d+\sms/);
-  await expect(figure(page, "Last write")).toContainText("waiting");
+  await expect(lastWrite(page)).toContainText("The outage has not ended");
   await expectPlaying(page);
 });
 

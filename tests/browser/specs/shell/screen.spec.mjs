@@ -5,7 +5,7 @@ import { caption, linkTo, tab, timeOf, traceAfter, traceOf } from "../../support
 
 const details = (page) => page.getByRole("button", { name: "Details" });
 
-/** The names of the controls in view. The picture, its tabs, the bar with its buttons, the timeline with its buttons, the strip and the edits count as one each. */
+/** The names of the controls in view. The picture, its tabs, the bar with its buttons, the timeline with its buttons, the strip, the time bar and the edits count as one each. */
 function controls(page) {
   return page.evaluate(() => {
     const all = document.querySelectorAll("button, a[href], input, select, textarea, summary, [role=button], [role=slider]");
@@ -13,7 +13,7 @@ function controls(page) {
       const { left, top, width, height } = control.getBoundingClientRect();
       return control.checkVisibility() && control.contains(document.elementFromPoint(left + width / 2, top + height / 2));
     };
-    const apart = [...all].filter((control) => !control.closest(".pic-field, .sq-view, .pic-views > * + *, .votes-bar, .votes-steps, .glance, .live-transport, .pic-lanes, .strip, .edits > li + li"));
+    const apart = [...all].filter((control) => !control.closest(".pic-field, .sq-view, .pic-views > * + *, .votes-bar, .votes-steps, .glance, .live-transport, .pic-lanes, .strip, .edits > li + li, .time-parts"));
     return ["picture", "bar", "timeline", "strip", ...apart.filter(isInView).map((control) => control.ariaLabel ?? control.textContent)];
   });
 }
