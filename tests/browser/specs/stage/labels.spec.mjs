@@ -38,7 +38,8 @@ function look() {
   return { wrong, count: labels.length };
 }
 
-for (const [width, height] of [[320, 640], [1280, 720]]) {
+// The wide window leaves the picture the height that it has in a 720 px window without a time bar.
+for (const [width, height] of [[320, 640], [1280, 777]]) {
   test(`labels neither pile up nor cover anything: ${width} × ${height}`, { tag: "@full" }, async ({ visitor }) => {
     const page = await visitor({ viewport: { width, height } });
     const sentence = page.getByRole("heading", { level: 2 });
