@@ -38,8 +38,8 @@ function look() {
   return { wrong, count: labels.length };
 }
 
-// The wide window leaves the picture the height that it has in a 720 px window without a time bar.
-for (const [width, height] of [[320, 640], [1280, 777]]) {
+// At a height of 720 px, the time bar leaves no room for one of Zab's labels.
+for (const [width, height, labelsMin] of [[320, 640, 6], [1280, 720, 5], [1280, 777, 6]]) {
   test(`labels neither pile up nor cover anything: ${width} × ${height}`, { tag: "@full" }, async ({ visitor }) => {
     const page = await visitor({ viewport: { width, height } });
     const sentence = page.getByRole("heading", { level: 2 });
@@ -58,7 +58,7 @@ for (const [width, height] of [[320, 640], [1280, 777]]) {
         expect(wrong, `${id}: ${await sentence.innerText()}`).toEqual([]);
         labels += count;
       }
-      expect(labels, id).toBeGreaterThan(5);
+      expect(labels, id).toBeGreaterThanOrEqual(labelsMin);
     }
   });
 }
