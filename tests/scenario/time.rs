@@ -249,7 +249,18 @@ fn idle_time_is_only_removed_before_a_recovery_that_waits_for_a_request() {
         [(500, 781)]
     );
     let faults = json!([{"crash": "S1", "from": 100}, {"crash": "S2", "from": 500, "until": 800}]);
-    assert_eq!(pbft(json!([]), faults), [(500, 4000)], "the primary is still dead when the quorum returns");
+    assert_eq!(
+        pbft(json!([{"start": 3000, "limit": 1, "target": "S3"}]), faults),
+        [(500, 800), (3000, 3221)],
+        "the primary is still dead when the quorum returns"
+    );
+    let clients =
+        json!([{"start": 500, "limit": 1, "target": "S2"}, {"start": 3000, "limit": 1, "target": "S3"}]);
+    assert_eq!(
+        pbft(clients, json!([{"crash": "S1", "from": 515}])),
+        [(3000, 3221)],
+        "the first write succeeds"
+    );
 
     let clients =
         json!([{"start": 100, "limit": 1, "target": "S1"}, {"start": 9000, "limit": 1, "target": "S1"}]);
@@ -258,6 +269,17 @@ fn idle_time_is_only_removed_before_a_recovery_that_waits_for_a_request() {
         "settings": {"idle": 10000}, "clients": clients, "faults": [{"crash": "S2", "from": 50}]}),
     ));
     assert!(matches!(tendermint[..], [(9000.., ..9200)]), "{tendermint:?}");
+}
+
+#[test]
+fn after_an_outage_nothing_waits_for_a_reply_until_a_write_is_sent() {
+    let faults = json!([{"crash": "S1", "from": 500, "until": 900}, {"crash": "S2", "from": 1500, "until": 1550}, {"crash": "S3", "from": 1500, "until": 1550}]);
+    let scenario = scenario(json!({"protocol": "raft", "leader": "S1", "nodes": 3, "duration": 3000,
+        "network": {"delay": 10}, "clients": [{"start": 2500, "limit": 1}], "faults": faults}));
+    let run = finished(&scenario);
+    let summary = RunSummary::of(&*run);
+    let bar = TimedRun::new(&scenario, &*run, &summary).expect("a simulation").outage(&summary.outages[0]);
+    assert_eq!((bar.then[0].kind, bar.then[0].until), (PartKind::Client, Time(2_500_000)), "{bar:?}");
 }
 
 #[test]
@@ -282,6 +304,10 @@ fn a_dead_client_blocks_writes_until_its_lock_is_granted_again() {
         "network": {"fifo": true}, "clients": clients, "faults": [{"crash": "S4", "from": 500}, {"crash": "S2", "from": 600}]});
     assert_eq!(spans(&outages(document.clone())), [(500, 1277)]);
     assert_eq!(longest(&main_bar(&scenario(document.clone())).0.parts).setting, Some("lease"));
+    let mut second_lock = document.clone();
+    let client = json!({"start": 1600, "limit": 1, "target": "S5", "key": "y"});
+    second_lock["clients"].as_array_mut().expect("clients").push(client);
+    assert_eq!(spans(&outages(second_lock)), [(500, 1277)]);
     // The new leader only counts the rest of the lease from the next request on.
     document["clients"].as_array_mut().expect("clients").pop();
     assert_eq!(spans(&outages(document)), [(500, 1750)]);

@@ -23,6 +23,7 @@ use crate::model::{Span, Time};
 use crate::scenario::{LocalizedText, Scenario};
 use crate::sim::{Record, RecordDetail, RecordFilter, RecordKind, SimulatedRun};
 use crate::verdict::{Outage, RequestSummary, RunSummary};
+use walk::{Stretch, Wait};
 
 /// What a part of a critical path waited for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -194,8 +195,11 @@ impl<'a> TimedRun<'a> {
     /// Returns the parts from `from` to the end of a write.
     fn parts_of_write(self, write: &RequestSummary, from: Time) -> Vec<Part> {
         let until = write.ended_at().unwrap_or(self.summary.end);
-        let events =
-            write.ended_at().and_then(|_| self.run.history().events(write.operation.command.request));
+        let events = self.run.history().events(write.operation.command.request);
+        let (called, call) = (write.operation.called, events.map(|events| events.call));
+        let idle =
+            (from < called).then(|| self.part(Stretch::new(Wait::Unlinked(None, call), from, called, call)));
+        let from = from.max(called);
         let all = &self.summary.outages;
         // The outages of one shard do not overlap, so their ends are in order too.
         let first = if self.summary.shards.len() == 1 {
@@ -206,12 +210,10 @@ impl<'a> TimedRun<'a> {
         let outages = all[first..].iter().take_while(|outage| outage.start_time() < until);
         let is_own =
             |outage: &&Outage| outage.until > from && write.writes_to(outage.shard, &self.summary.shards);
-        self.parts(
-            &Vec::from_iter(outages.filter(is_own)),
-            from,
-            until,
-            events.and_then(|events| events.reply),
-        )
+        let reply = write.ended_at().and(events).and_then(|events| events.reply);
+        idle.into_iter()
+            .chain(self.parts(&Vec::from_iter(outages.filter(is_own)), from, until, reply))
+            .collect()
     }
 }
 

@@ -38,7 +38,7 @@ pub(super) struct Stretch {
 }
 
 impl Stretch {
-    const fn new(wait: Wait, from: Time, until: Time, event: Option<u32>) -> Self {
+    pub(super) const fn new(wait: Wait, from: Time, until: Time, event: Option<u32>) -> Self {
         Self { wait, from, until, event, count: 1 }
     }
 

@@ -15,10 +15,8 @@ pub(super) fn find_outages<'a>(
     state: &dyn Fn(Time) -> Connectivity<'a>,
 ) -> Vec<Outage> {
     // With several locks, the others remain available.
-    if writes.windows(2).any(|pair| pair[0].operation.command.op.key() != pair[1].operation.command.op.key())
-    {
-        return Vec::new();
-    }
+    let key = |write: &RequestSummary| write.operation.command.op.key();
+    let second_lock = writes.iter().find(|write| key(write) != key(writes[0]));
     let (trace, spec, end) = (run.trace(), run.spec(), run.computed());
     let is_stranded = |node: NodeId, at: Time| {
         let state = state(at);
@@ -54,7 +52,7 @@ pub(super) fn find_outages<'a>(
             }
             None => (expiry.max(refused.unwrap_or(expiry)), None),
         };
-        (from < until).then(|| Outage {
+        (from < until && second_lock.is_none_or(|write| until <= write.operation.called)).then(|| Outage {
             shard: NodeSet::full(run.rule().nodes()),
             phases: vec![OutagePhase {
                 from: (from, trace.events_until(from)),
