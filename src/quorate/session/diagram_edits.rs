@@ -119,7 +119,7 @@ impl Session {
         &self,
         replacements: impl Fn(&FaultKind) -> Option<Vec<FaultKind>>,
     ) -> Vec<FaultEdit> {
-        let (at, mut edits) = (self.frame().at, Vec::new());
+        let (at, mut edits) = (self.action_time(), Vec::new());
         for (index, fault) in fork::faults_on_side(&self.scenario, self.focused_side).iter().enumerate().rev()
         {
             let Fault { ref kind, from, until, .. } = *fault;

@@ -115,4 +115,13 @@ fn an_action_during_a_replay_happens_in_the_running_cluster() {
     act(&mut session, FaultEdit::Recover(old));
     assert!(session.scenario().faults[0].until.is_some_and(|at| at >= now));
     assert!(session.playback().playing && !session.is_replaying_time_bar());
+
+    let split = session.edits_to_partition(NodeSet::only(old));
+    act(&mut session, Edit::Faults(split));
+    play(&mut session, 500);
+    let now = session.frame().at;
+    act(&mut session, TimeBarCommand::Replay((&first).into()));
+    let heal = session.edits_to_repair_network();
+    act(&mut session, Edit::Faults(heal));
+    assert_eq!(session.scenario().faults[1].until, Some(now));
 }

@@ -177,7 +177,7 @@ impl Session {
         }
     }
 
-    /// Lets the bar follow the playhead again. A replay first returns, so that an action never replaces later ones.
+    /// Lets the bar follow the playhead again. A replay that is playing first returns to the running cluster.
     pub(super) fn leave_time_bar(&mut self) {
         self.finish_replay();
         self.time_bar = TimeBarState::default();

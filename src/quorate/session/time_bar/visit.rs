@@ -29,8 +29,8 @@ struct Leg {
 
 pub(super) struct Visit {
     pub(super) subject: HeldSubject,
-    /// The position, the narration step and whether the run was playing, before the visit.
-    origin: (RunPosition, usize, bool),
+    /// The time, the position, the narration step and whether the run was playing, before the visit.
+    origin: (Time, RunPosition, usize, bool),
     /// The legs that a replay has yet to finish, in reverse order.
     legs: Vec<Leg>,
     /// The wall-clock time spent on the current leg, in ms.
@@ -50,6 +50,12 @@ impl Session {
         self.current_leg().is_some()
     }
 
+    /// Returns the time at which an action takes effect: at the playhead, or where a replay will return to.
+    pub(in crate::session) fn action_time(&self) -> Time {
+        let replay = self.time_bar.visit.as_ref().filter(|_| self.is_replaying_time_bar());
+        replay.map_or(self.frame().at, |visit| visit.origin.0)
+    }
+
     fn current_leg(&self) -> Option<&Leg> {
         self.time_bar.visit.as_ref()?.legs.last().filter(|_| self.playback.playing)
     }
@@ -59,7 +65,8 @@ impl Session {
         let earlier = self.time_bar.visit.as_ref();
         let held = earlier.map(|visit| visit.subject).or(self.time_bar.selected);
         let subject = (subject, held.map_or(Time(0), |(_, seen_until)| seen_until).max(self.frame().at));
-        let here = (current_position(self.run()), self.narrator.step_index, self.playback.playing);
+        let here =
+            (self.frame().at, current_position(self.run()), self.narrator.step_index, self.playback.playing);
         let (origin, bar) = (earlier.map_or(here, |visit| visit.origin), self.bar_of_held(subject)?);
         self.time_bar.visit = Some(Visit { subject, origin, legs: Vec::new(), elapsed_ms: 0.0 });
         self.set_playing(false);
@@ -130,7 +137,7 @@ impl Session {
     }
 
     fn return_from_visit(&mut self) {
-        if let Some(Visit { origin: (position, step, was_playing), .. }) = self.time_bar.visit.take() {
+        if let Some(Visit { origin: (_, position, step, was_playing), .. }) = self.time_bar.visit.take() {
             self.move_playhead(position);
             (self.narrator.step_index, self.playback.playing) = (step, was_playing);
         }
