@@ -73,7 +73,7 @@ fn render_bar(host: &Host, shown: &ShownTimeBar, range: Option<OutageRange>, lan
     let &ShownTimeBar { subject, ref bar, earlier_length, current_part } = shown;
     let was = earlier_length
         .map(|length| words::localize(words::TIME_BAR_WAS, lang, &[("time", &format_length(length))]));
-    let notes = [was, range.map(|range| range.describe(lang)), bar.describe_then(lang)];
+    let notes = [was, bar.describe_then(lang), range.map(|range| range.describe(lang))];
     let render_note = |note| html! { <>{ lang.marks().space }<span>{ note }</span></> };
     let notes =
         html! { <span class="time-notes">{ for notes.into_iter().flatten().map(render_note) }</span> };

@@ -110,11 +110,13 @@ impl OutcomeRowPainter<'_> {
             return;
         };
         let mut length = format_length(outage.length());
+        // The axis gives the unit where there is no room for it.
+        let number = length.trim_end_matches(" ms").to_owned();
         if bar.until - bar.from < outage.length() {
             length = said!(self.lang, "{length} in total", length);
         }
         let labels = Vec::from_iter(bar.label_candidates.iter().map(|label| format!("{label} · {length}")));
-        bar.label_candidates.splice(..0, labels.into_iter().chain([length]));
+        bar.label_candidates.splice(..0, labels.into_iter().chain([length, number]));
     }
 
     fn layout_bars(&self, run: &RunSummary, epochs: ArgKind, (top, height): TopAndHeight) -> Vec<PeriodBar> {

@@ -29,9 +29,14 @@ pub(super) fn render_targets(host: &Host, targets: &[Target], lang: Lang) -> Htm
             </rect>
         }
     };
-    let mut subjects = Vec::from_iter(targets.iter().map(|target| target.subject));
-    let active = subjects.iter().position(|own| Some(*own) == selected).map(id);
-    subjects.dedup();
+    let first_index = |subject| targets.iter().position(|target| target.subject == subject);
+    let active = selected.and_then(first_index).map(id);
+    // An outage has one bar for each of its causes, and writes may lie between them.
+    let is_first = |(index, target): &(usize, &Target)| {
+        matches!(target.subject, TimeSubject::Write(_)) || first_index(target.subject) == Some(*index)
+    };
+    let subjects =
+        Vec::from_iter(targets.iter().enumerate().filter(is_first).map(|(_, target)| target.subject));
     let performer = host.clone();
     let onkeydown = move |event: KeyboardEvent| {
         // The result of the last key may not be rendered yet.

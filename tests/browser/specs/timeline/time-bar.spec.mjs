@@ -31,7 +31,7 @@ async function failOver(page) {
 
 test("an outage is drawn to scale, has the same length on the timeline, and is compared with other runs", async ({ page }) => {
   await page.goto(FAILOVER);
-  await expect(bar(page)).toContainText(/^The outage lasted 240 ms\. In 30 other runs: \d+ ms to \d+ ms\./);
+  await expect(bar(page)).toContainText(/^The outage lasted 240 ms\. The next write was acknowledged 162 ms later\. In 30 other runs: \d+ ms to \d+ ms\./);
   await expect(page.getByRole("img", { name: /^Cluster:/ })).toHaveAccessibleName(/outage: .* · 240 ms/);
   const timeout = bar(page).getByRole("button", { name: /^S3’s election timeout.* 2\d\d ms$/ });
   await expect(timeout).toBeVisible();
