@@ -249,11 +249,7 @@ fn idle_time_is_only_removed_before_a_recovery_that_waits_for_a_request() {
         [(500, 781)]
     );
     let faults = json!([{"crash": "S1", "from": 100}, {"crash": "S2", "from": 500, "until": 800}]);
-    assert_eq!(
-        pbft(json!([{"start": 3000, "limit": 1, "target": "S3"}]), faults),
-        [(500, 800), (3000, 3221)],
-        "the primary is still dead when the quorum returns"
-    );
+    assert_eq!(pbft(json!([]), faults), [(500, 4000)], "the primary is still dead when the quorum returns");
     let clients =
         json!([{"start": 500, "limit": 1, "target": "S2"}, {"start": 3000, "limit": 1, "target": "S3"}]);
     assert_eq!(
@@ -307,7 +303,9 @@ fn a_dead_client_blocks_writes_until_its_lock_is_granted_again() {
     let mut second_lock = document.clone();
     let client = json!({"start": 1600, "limit": 1, "target": "S5", "key": "y"});
     second_lock["clients"].as_array_mut().expect("clients").push(client);
-    assert_eq!(spans(&outages(second_lock)), [(500, 1277)]);
+    assert_eq!(spans(&outages(second_lock.clone())), [(500, 1277)]);
+    second_lock["clients"][2]["start"] = json!(1270);
+    assert!(matches!(spans(&outages(second_lock))[..], [(500, 1270..)]), "the past stays as it was");
     // The new leader only counts the rest of the lease from the next request on.
     document["clients"].as_array_mut().expect("clients").pop();
     assert_eq!(spans(&outages(document)), [(500, 1750)]);

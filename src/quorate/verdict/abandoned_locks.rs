@@ -52,7 +52,7 @@ pub(super) fn find_outages<'a>(
             }
             None => (expiry.max(refused.unwrap_or(expiry)), None),
         };
-        (from < until && second_lock.is_none_or(|write| until <= write.operation.called)).then(|| Outage {
+        (from < until && second_lock.is_none_or(|write| from < write.operation.called)).then(|| Outage {
             shard: NodeSet::full(run.rule().nodes()),
             phases: vec![OutagePhase {
                 from: (from, trace.events_until(from)),

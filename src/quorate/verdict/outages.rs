@@ -202,10 +202,12 @@ pub(super) fn find_outages(
         let known = inferred
             .iter()
             .filter_map(|outage| without_startup(outage, run, is_stuck).or_else(|| slow_start(outage)));
-        let known = known.flat_map(|outage| {
+        let known = known.filter_map(|outage| {
             let may_recover = is_on_demand && !(is_stuck && outage.end_event.is_none());
-            let timeout_at = |at| may_recover.then(|| state(at).on_demand_timeout(outage.shard)).flatten();
-            waiting_requests::without_idle_time(&outage, &timeout_at, requests, run)
+            match may_recover.then(|| state(outage.start_time()).on_demand_timeout(outage.shard)).flatten() {
+                Some(timeout) => waiting_requests::without_idle_start(outage, timeout, requests, run),
+                None => Some(outage),
+            }
         });
         // A proposal that was sent just before its proposer failed still arrives.
         let is_in_flight = |outage: &Outage| {

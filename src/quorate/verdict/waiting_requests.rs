@@ -4,31 +4,16 @@ use super::{Outage, OutagePhase, RequestSummary};
 use crate::model::{OutageCause, Span, Time};
 use crate::sim::{InputKind, LossReason, Record, RecordDetail, RecordFilter, RecordKind, SimulatedRun};
 
-/// Removes the idle time from an outage whose recovery only begins once a request waits. Otherwise, the outage would be
-/// as long as the clients stay silent. `timeout_at` gives the length of such a recovery from the state at a time.
-pub(super) fn without_idle_time(
-    outage: &Outage,
-    timeout_at: &dyn Fn(Time) -> Option<Span>,
+/// Removes the idle time from the start of an outage whose recovery only begins once a request waits, and then takes
+/// `timeout`. Otherwise, the outage would be as long as the clients stay silent. Later idle time stays, because nothing
+/// has shown by then that writes work again.
+pub(super) fn without_idle_start(
+    outage: Outage,
+    timeout: Span,
     requests: &[RequestSummary],
     run: &dyn SimulatedRun,
-) -> Vec<Outage> {
-    let (mut pieces, mut start) = (Vec::new(), outage.start_time());
-    for (from, until, _) in outage.merged_periods() {
-        let Some(timeout) = timeout_at(from) else { continue };
-        let idle_until = first_wait(from, until, requests, run);
-        // A short idle time stays, so that the outage of a cluster in use begins with its fault.
-        if idle_until > from + timeout {
-            pieces.extend(outage.clipped_to(start, from, run));
-            start = idle_until;
-        }
-    }
-    pieces.extend(outage.clipped_to(start, outage.until, run));
-    pieces
-}
-
-/// Returns the time from which a request waits for the recovery of `from..until`, or `until` if none does.
-fn first_wait(from: Time, until: Time, requests: &[RequestSummary], run: &dyn SimulatedRun) -> Time {
-    let trace = run.trace();
+) -> Option<Outage> {
+    let (trace, (from, until, _)) = (run.trace(), outage.merged_periods()[0]);
     let is_lost_earlier = |one: &RequestSummary| {
         let is_own = &mut |_, record: &Record| matches!(record.detail(), RecordDetail::LostRequest { command, .. } if command == one.operation.command);
         trace.last(0..trace.after(from), &RecordFilter::of(&[RecordKind::Unheard]), is_own).is_some()
@@ -43,7 +28,9 @@ fn first_wait(from: Time, until: Time, requests: &[RequestSummary], run: &dyn Si
         true => one.first_timeout_at,
         false => Some(one.operation.called),
     };
-    requests.iter().filter(is_open).filter_map(waits_from).fold(until, Time::min)
+    let idle_until = requests.iter().filter(is_open).filter_map(waits_from).fold(until, Time::min);
+    // A short idle time stays, so that the outage of a cluster in use begins with its fault.
+    if idle_until > from + timeout { outage.clipped_to(idle_until, outage.until, run) } else { Some(outage) }
 }
 
 /// Returns the continuation of an outage if the next write is sent within `soon` of its end, but no write succeeds until
