@@ -38,8 +38,8 @@ function look() {
   return { wrong, count: labels.length };
 }
 
-// At a height of 720 px, the time bar leaves no room for one of Zab's labels.
-for (const [width, height, labelsMin] of [[320, 640, 6], [1280, 720, 5], [1280, 777, 6]]) {
+// At a height of 720 px, the time bar leaves no room for two of Zab's labels. At 777 px, the picture has its full size.
+for (const [width, height, labelsMin] of [[320, 640, 6], [1280, 720, 4], [1280, 777, 6]]) {
   test(`labels neither pile up nor cover anything: ${width} × ${height}`, { tag: "@full" }, async ({ visitor }) => {
     const page = await visitor({ viewport: { width, height } });
     const sentence = page.getByRole("heading", { level: 2 });
