@@ -520,7 +520,7 @@ pub struct Operation {
     pub tries: u32,
 }
 
-/// The events of a request. A recording of a real system has the default.
+/// The events of a request. They are unknown in a recording of a real system, which keeps the default values.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct RequestEvents {
     /// The event in which the client first sent the request.

@@ -367,7 +367,7 @@ impl SimCore {
 
     #[inline]
     fn link(&self, input: InputKind, node: NodeId, cause: u32) -> Link {
-        // Only a backlog is scheduled ahead, so it is handled directly after the end of the fault that held it.
+        // Only inputs that a fault held are scheduled with `push_ahead`, and they directly follow that fault's end.
         let held_by = self.queue.was_ahead.then_some(self.latest_fault);
         Link { event: self.event_count, cause, at_us: self.now.0 as u32, input, node, held_by }
     }

@@ -6,7 +6,7 @@ use serde::Serialize;
 
 /// The number of outages of a run that are also measured in other runs, because each takes 30 runs.
 const RANGES_MAX: usize = 10;
-/// The limit of that number times the number of the run's trace records, which keeps a long run quick.
+/// A long run gets fewer ranges: at most this limit divided by its number of trace records.
 const REPEATED_RECORDS_MAX: usize = 400_000;
 
 /// The JSON representation of a time bar. `docs/book/en/reference/time.md` describes the fields.

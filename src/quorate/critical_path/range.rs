@@ -91,7 +91,7 @@ impl TimedRun<'_> {
         let elected = self.summary.leaders.iter().map(|own| own.from.0).filter(|from| *from < at).max();
         let mut reseed_times = vec![at, elected.unwrap_or(at), Time(0)];
         let (mut scenario, until) = (self.scenario.without_second_run(), outage.until);
-        // Chance decides at most the protocol's deadline of a long outage. A script has no deadline.
+        // A long outage mostly waits for a repair, so its length varies by at most the protocol's deadline, if any.
         let varying =
             Some(self.run.patience()).filter(|patience| patience.0 > 0).unwrap_or(until - at).min(until - at);
         // Later faults would strike during an outage that lasts longer.
