@@ -21,6 +21,7 @@ mod range;
 mod scale;
 mod slider;
 mod text_box;
+mod time;
 mod virtual_list;
 
 pub(crate) use choice::{Picker, SegmentedControl, Toggle};
@@ -36,6 +37,7 @@ pub(crate) use range::RangeSlider;
 pub(crate) use scale::SliderScale;
 pub(crate) use slider::Slider;
 pub(crate) use text_box::TextBox;
+pub(crate) use time::TimeInput;
 pub(crate) use virtual_list::{ScrollAxis, use_virtual_list};
 
 use crate::host::Host;
@@ -45,6 +47,9 @@ use yew::{Html, html};
 
 /// Changes closer together than this, in ms, belong to the same gesture.
 const GESTURE_GAP_MS: f64 = 800.0;
+/// The time, in ms, within which another arrow key press continues from the value that the previous press set,
+/// because that value may not be rendered yet.
+const KEY_REPEAT_WINDOW_MS: f64 = 400.0;
 
 /// Renders text, formatting the parts in backticks as code.
 pub(crate) fn render_inline_code(text: &str) -> Html {

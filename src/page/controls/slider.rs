@@ -1,13 +1,9 @@
 //! A slider for a single value.
 
-use super::{GestureIdTracker, SliderScale, arrow_key_increases, input_value};
+use super::{GestureIdTracker, KEY_REPEAT_WINDOW_MS, SliderScale, arrow_key_increases, input_value};
 use crate::host::Host;
 use crate::platform::dom;
 use yew::prelude::*;
-
-/// The time, in ms, within which another arrow key press continues from the value that the previous press set,
-/// because that value may not be rendered yet.
-const KEY_REPEAT_WINDOW_MS: f64 = 400.0;
 
 #[derive(Clone, PartialEq, Properties)]
 pub(crate) struct SliderProps {

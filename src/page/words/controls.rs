@@ -9,6 +9,7 @@ super::words! {
     NOT_PROMISED_KEPT: "Durability is not guaranteed: {why}.";
     ONE_FEWER: "Decrease {what}";
     ONE_MORE: "Increase {what}";
+    ENTER_TIME: "Enter a time from {least} to {most}.";
     VOTES_SHARE: "{n} of {total}";
     VOTES_SHARE_OF_KEY: "{n} of a key’s {total}";
     VOTES_OTHERS: "{n} more nodes";

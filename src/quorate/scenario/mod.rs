@@ -67,6 +67,7 @@ pub use format::document::{
 };
 pub(crate) use format::document::{check_version, fields_ignored_by_explorer, to_key_json};
 pub use format::document::{from_json_with_any_state, register_built_in_readers};
+pub use format::duration::parse_typed_time;
 pub(crate) use format::duration::{as_ms, parse_ms};
 pub(crate) use format::fence::FencedText;
 pub use format::json::too_large;

@@ -1,5 +1,7 @@
 //! Parses times with units, such as `"1m30s"`. Scenarios are always serialised in milliseconds, without a unit.
 
+use crate::model::Span;
+
 /// The strings that [`parse_with_unit`] accepts, as a regular expression for the schema.
 #[cfg(not(target_arch = "wasm32"))]
 pub(super) const PATTERN: &str = "^([0-9]+([.][0-9]+)? ?(ms|s|m|min|h) ?)+$";
@@ -27,6 +29,25 @@ pub(super) fn parse_with_unit(mut text: &str) -> Option<f64> {
 /// Parses a plain number, or a time with a unit, which it returns in milliseconds.
 pub(crate) fn parse_ms(text: &str) -> Option<f64> {
     text.parse().ok().or_else(|| parse_with_unit(text))
+}
+
+/// Parses a time that was typed into a field. A plain number is in milliseconds. Unlike a file, a field also accepts
+/// capitals, any spacing, full-width characters and Chinese units.
+#[must_use]
+pub fn parse_typed_time(text: &str) -> Option<Span> {
+    let to_ascii = |sign: char| match sign {
+        '\u{ff01}'..='\u{ff5e}' => char::from((u32::from(sign) - 0xfee0) as u8),
+        '\u{3002}' => '.',
+        _ => sign,
+    };
+    let text: String = text.chars().filter(|sign| !sign.is_whitespace()).map(to_ascii).collect();
+    let spellings = [("毫秒", "ms"), ("秒", "s"), ("分钟", "m"), ("分", "m"), ("小时", "h"), ("sec", "s")];
+    let text = spellings
+        .iter()
+        .fold(text.to_ascii_lowercase(), |text, (spelling, unit)| text.replace(spelling, unit));
+    // The leading zero completes a number such as `.5`, and rules out a sign.
+    let ms = parse_ms(&format!("0{text}")).filter(|_| text.contains(|sign: char| sign.is_ascii_digit()))?;
+    Some(Span((ms * 1e3).round() as u64))
 }
 
 /// Returns a number, or the milliseconds of a string with a unit.
