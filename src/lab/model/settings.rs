@@ -111,7 +111,31 @@ pub enum SettingValue {
     Links(u128),
 }
 
+impl SettingValue {
+    /// The shortest and the longest duration, or `None` if the value is not a duration or a range.
+    #[must_use]
+    pub const fn durations(self) -> Option<SpanRange> {
+        match self {
+            Self::Span(span) => Some(SpanRange::exactly(span)),
+            Self::Range(range) => Some(range),
+            Self::Switch(_) | Self::Number(_) | Self::Choice(_) | Self::Links(_) => None,
+        }
+    }
+}
+
 impl SettingKind {
+    /// Whether `value` is a duration or a range of this kind, and within its limits.
+    #[must_use]
+    pub fn allows_duration(self, value: SettingValue) -> bool {
+        match (self, value) {
+            (Self::Span { least, most, .. }, SettingValue::Span(span)) => (least..=most).contains(&span),
+            (Self::Range { least, most, .. }, SettingValue::Range(range)) => {
+                [least, range.least, range.most, most].is_sorted()
+            }
+            _ => false,
+        }
+    }
+
     /// The default value.
     #[must_use]
     pub const fn default_value(self) -> SettingValue {

@@ -53,6 +53,20 @@ impl Span {
 }
 
 impl SpanRange {
+    /// Moves the lower end. If that reaches the upper end, the upper end grows in proportion, up to `limit`.
+    #[must_use]
+    pub fn with_least(self, least: Span, limit: Span) -> Self {
+        let scaled = Span(self.most.0.saturating_mul(least.0) / self.least.0.max(1)).min(limit).max(least);
+        Self { least, most: if least < self.most { self.most } else { scaled } }
+    }
+
+    /// Moves the upper end. If that passes the lower end, the lower end shrinks in proportion, down to `limit`.
+    #[must_use]
+    pub fn with_most(self, most: Span, limit: Span) -> Self {
+        let scaled = Span(self.least.0.saturating_mul(most.0) / self.most.0.max(1)).max(limit).min(most);
+        Self { least: if most >= self.least { self.least } else { scaled }, most }
+    }
+
     /// Creates a range that contains only one duration.
     #[must_use]
     pub const fn exactly(span: Span) -> Self {

@@ -90,7 +90,12 @@ impl Topology {
     /// A node's priority. A leader hands over to a node with a higher one, and a node with 0 never leads.
     #[must_use]
     pub fn priority(&self, node: NodeId) -> u16 {
-        let own = self.priorities.get(node.index()).copied().unwrap_or(DEFAULT_PRIORITY);
+        self.priority_among(&self.priorities, node)
+    }
+
+    /// A node's priority if `priorities` replace those of the topology.
+    pub(crate) fn priority_among(&self, priorities: &[u16], node: NodeId) -> u16 {
+        let own = priorities.get(node.index()).copied().unwrap_or(DEFAULT_PRIORITY);
         if self.arbiters.contains(node) { 0 } else { own }
     }
 }

@@ -1,6 +1,6 @@
-//! Planned changes of the quorum rule while a cluster runs.
+//! Planned changes of the quorum rule, the timing and the priorities while a cluster runs.
 
-use crate::model::Time;
+use crate::model::{SettingValue, Settings, Time};
 use crate::quorum::Rule;
 
 /// A planned change of the quorum rule.
@@ -22,4 +22,49 @@ pub enum ReconfigurationMethod {
     /// Every node's configuration file changes at that moment, as if edited by an operator. The
     /// protocol takes no part.
     Hand,
+}
+
+/// A change of timing settings or election priorities. All nodes switch at once, and running timers keep their deadlines.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct SettingsChange {
+    /// The time of the change.
+    pub at: Time,
+    /// The new values by setting ID, in the order of the protocol's list.
+    pub values: Vec<(&'static str, SettingValue)>,
+    /// The new priorities of all nodes, as in [`Topology`](crate::model::Topology), or `None` if they stay.
+    pub priorities: Option<Vec<u16>>,
+}
+
+impl SettingsChange {
+    /// Returns whether the change sets nothing.
+    #[must_use]
+    pub const fn is_empty(&self) -> bool {
+        self.values.is_empty() && self.priorities.is_none()
+    }
+
+    /// Returns `settings` after those of `changes`, sorted by time, that happen up to `at`.
+    #[must_use]
+    pub fn settings_at(changes: &[Self], settings: &Settings, at: Time) -> Settings {
+        let mut settings = settings.clone();
+        let past = changes.iter().take_while(|change| change.at <= at);
+        past.flat_map(|change| &change.values).for_each(|(id, value)| settings.set(id, *value));
+        settings
+    }
+
+    /// Returns the priorities at `at`, if one of `changes`, sorted by time, has replaced the initial ones by then.
+    #[must_use]
+    pub fn priorities_at(changes: &[Self], at: Time) -> Option<&[u16]> {
+        changes.iter().rev().filter(|change| change.at <= at).find_map(|change| change.priorities.as_deref())
+    }
+}
+
+/// What a recorded change of all nodes' configuration files is about.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum ChangeKind {
+    /// A [`PlannedReconfiguration`].
+    Rule,
+    /// A [`PlannedReconfiguration`] that some node ignores, because it uses a quorum rule from its log.
+    IgnoredRule,
+    /// A [`SettingsChange`].
+    Settings,
 }

@@ -76,7 +76,7 @@ pub(super) enum SimEvent {
     ManualAction {
         index: u16,
     },
-    /// A planned change of the quorum rule is made.
+    /// A planned change is made. The changes of settings are numbered after those of the quorum rule.
     Reconfigure {
         index: u8,
     },
@@ -117,6 +117,8 @@ pub(super) struct SimCore {
     pub(super) in_flight_contexts: BTreeMap<u32, Arc<CausalContext>>,
     /// The plan's index of the quorum rule in the nodes' configuration files. Manual reconfigurations change it.
     pub(super) configured_rule_index: u8,
+    /// The index of the last planned change that has replaced the configuration files.
+    pub(super) last_file_change: Option<u8>,
     /// The plan's indices of all quorum rules that any node has taken from its configuration file so far. A quorum
     /// rule is omitted while all nodes use a newer one from their logs.
     pub(super) used_rule_indices: Vec<u8>,
@@ -157,6 +159,7 @@ impl SimCore {
             client_message_count: 0,
             in_flight_contexts: BTreeMap::new(),
             configured_rule_index: 0,
+            last_file_change: None,
             used_rule_indices: Vec::new(),
             plan: Arc::clone(&plan),
         };
@@ -169,8 +172,8 @@ impl SimCore {
                 core.queue.push(at, SimEvent::ManualAction { index: index as u16 });
             }
         }
-        for (index, change) in plan.changes.iter().enumerate() {
-            core.queue.push(change.at, SimEvent::Reconfigure { index: index as u8 });
+        for (index, at) in plan.change_times().enumerate() {
+            core.queue.push(at, SimEvent::Reconfigure { index: index as u8 });
         }
         for (client, client_plan) in plan.clients.iter().enumerate() {
             let first = match client_plan.pace {

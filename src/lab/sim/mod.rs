@@ -38,7 +38,7 @@ mod writes;
 
 pub use active_faults::ActiveFaults;
 pub use cause::{InputKind, Link};
-pub use change::{PlannedReconfiguration, ReconfigurationMethod};
+pub use change::{ChangeKind, PlannedReconfiguration, ReconfigurationMethod, SettingsChange};
 pub use clients::TimedOutAttempt;
 pub use clients::{Client, ClientPlan, History, Operation, Pace, RequestEvents, WorkloadKind};
 pub use clock::Clock;

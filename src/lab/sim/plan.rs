@@ -1,12 +1,14 @@
 //! The simulator's input. Together with the protocol's configuration, it fully determines a run.
 
-use super::change::PlannedReconfiguration;
+use super::change::{PlannedReconfiguration, SettingsChange};
 use super::clients::ClientPlan;
 use super::clock::Clock;
 use super::delay::Delay;
 use super::fault::{Fault, FaultKind, Shutdown};
 use super::manual_action::ManualAction;
-use crate::model::{InitialNode, Lie, NodeSet, Settings, Setup, Span, Term, Time, Topology};
+use crate::model::{
+    InitialNode, Lie, NodeId, NodeSet, SettingValue, Settings, Setup, Span, Term, Time, Topology,
+};
 use crate::quorum::Rule;
 
 /// The number of sequential messages between nodes that answering a request, or meeting another liveness goal, may
@@ -41,6 +43,8 @@ pub struct Plan {
     pub manual_actions: Vec<ManualAction>,
     /// The planned changes of the quorum rule.
     pub changes: Vec<PlannedReconfiguration>,
+    /// The planned changes of timing and priorities, sorted by time.
+    pub settings_changes: Vec<SettingsChange>,
     /// The clients and their requests.
     pub clients: Vec<ClientPlan>,
     /// Whether clients write the values `a`, `b`, `c` and so on without skipping the values that are reserved for
@@ -160,8 +164,47 @@ impl Plan {
                 None
             }
         });
-        let changes = self.changes.iter().map(|change| change.at);
-        windows.chain(action_times).chain(changes).filter(|at| *at < end).max().unwrap_or(Time(0))
+        windows.chain(action_times).chain(self.change_times()).filter(|at| *at < end).max().unwrap_or(Time(0))
+    }
+
+    /// Returns the times of the changes of the quorum rule, and then those of the changes of settings.
+    pub fn change_times(&self) -> impl Iterator<Item = Time> {
+        self.changes
+            .iter()
+            .map(|change| change.at)
+            .chain(self.settings_changes.iter().map(|change| change.at))
+    }
+
+    /// Returns whether the setting with this ID changes during the run.
+    #[must_use]
+    pub fn changes_setting(&self, id: &str) -> bool {
+        self.settings_changes.iter().flat_map(|change| &change.values).any(|(own, _)| *own == id)
+    }
+
+    /// Returns whether any timing setting changes during the run.
+    #[must_use]
+    pub fn changes_timing(&self) -> bool {
+        self.settings_changes.iter().any(|change| !change.values.is_empty())
+    }
+
+    /// Returns `settings` with the longest value that each duration has during the run.
+    #[must_use]
+    pub fn longest_settings(&self, settings: &Settings) -> Settings {
+        let (mut longest, most) =
+            (settings.clone(), |value: SettingValue| value.durations().map(|range| range.most));
+        for (id, value) in self.settings_changes.iter().flat_map(|change| &change.values) {
+            if most(*value) > longest.get(id).and_then(most) {
+                longest.set(id, *value);
+            }
+        }
+        longest
+    }
+
+    /// Returns a node's election priority at a time.
+    #[must_use]
+    pub fn priority_at(&self, node: NodeId, at: Time) -> u16 {
+        let changed = SettingsChange::priorities_at(&self.settings_changes, at);
+        self.topology.priority_among(changed.unwrap_or(&self.topology.priorities), node)
     }
 
     /// Returns the time allowed for the chain of messages that answers a request or meets another liveness goal. It
@@ -302,6 +345,7 @@ impl Plan {
             faults: Vec::new(),
             manual_actions: Vec::new(),
             changes: Vec::new(),
+            settings_changes: Vec::new(),
             clients: Vec::new(),
             consecutive_values: false,
             timers_by_hand: false,

@@ -1,6 +1,7 @@
 //! The records of a trace. Each is packed into 32 bytes, in a layout that is private to this file. [`Record::new`]
 //! packs a [`RecordDetail`], and [`Record::detail`] unpacks it.
 
+use super::ChangeKind;
 use super::host::Health;
 use super::message_name::{MessageName, NTH_MAX};
 use crate::model::{ClientId, Command, Fact, Index, NodeId, Op, Outcome, RequestId, Span, Time, Value};
@@ -266,10 +267,10 @@ pub enum RecordDetail {
     },
     /// The configuration of all nodes is changed manually.
     Change {
-        /// The index of the planned change.
+        /// The index of the change among the planned ones of its type.
         which: usize,
-        /// Whether some node ignores the change because it uses a quorum rule from its log.
-        by_log: bool,
+        /// What changes.
+        kind: ChangeKind,
     },
 }
 
@@ -339,7 +340,7 @@ impl Record {
             RecordDetail::Level { level } => {
                 (RecordKind::Level, 0, [level as u32, (level >> 32) as u32, 0, 0], 0)
             }
-            RecordDetail::Change { which, by_log } => (RecordKind::Change, by_log.into(), none, which as u32),
+            RecordDetail::Change { which, kind } => (RecordKind::Change, kind as u8, none, which as u32),
         };
         Self { at_us: at.0 as u32, args, extra_arg, packed_message_number: 0, kind, node, peer: node, code }
     }
@@ -400,7 +401,11 @@ impl Record {
             RecordKind::Level => {
                 RecordDetail::Level { level: (u64::from(args[1]) << 32 | u64::from(args[0])) as i64 }
             }
-            RecordKind::Change => RecordDetail::Change { which: extra_arg as usize, by_log: code != 0 },
+            RecordKind::Change => {
+                let kind =
+                    [ChangeKind::Rule, ChangeKind::IgnoredRule, ChangeKind::Settings][usize::from(code)];
+                RecordDetail::Change { which: extra_arg as usize, kind }
+            }
         }
     }
 
@@ -613,7 +618,8 @@ mod tests {
             keep(RecordDetail::Role { role: 1, epoch: 70_000, leads: yes });
             keep(RecordDetail::Crash { amnesia: yes });
             keep(RecordDetail::Fault { which: 4, opens: yes });
-            keep(RecordDetail::Change { which: 4, by_log: yes });
+            let kind = if yes { ChangeKind::IgnoredRule } else { ChangeKind::Settings };
+            keep(RecordDetail::Change { which: 4, kind });
         }
         for in_vain in [
             None,

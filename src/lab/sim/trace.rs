@@ -361,6 +361,9 @@ impl Trace {
                 write_arg(&mut out, Arg::Nano(level), Lang::En);
                 Ok(())
             }
+            RecordDetail::Change { which, kind: super::ChangeKind::Settings } => {
+                write!(out, "☞ settings {}", which + 1)
+            }
             RecordDetail::Change { which, .. } => write!(out, "☞ weights {}", which + 1),
         };
         if let Some(quote) = record.sends().or(record.rule()).and_then(|fact| fact.quote()) {

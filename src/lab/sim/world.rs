@@ -54,8 +54,8 @@ pub struct World<P: Protocol> {
     core: SimCore,
     config: Arc<P::Config>,
     initial_config: Arc<P::Config>,
-    /// The protocol's configuration after each planned change of the quorum rule. It is used only if the change is
-    /// made manually.
+    /// The protocol's configuration after each planned change, in the order of `Plan::change_times`. It is not used if
+    /// the change is made through the log.
     planned_configs: Arc<[Arc<P::Config>]>,
     replicas: Vec<Replica<P>>,
     /// The contents of the in-flight messages, indexed by their envelopes' slots.
@@ -426,7 +426,7 @@ impl<P: Protocol> World<P> {
                 }
                 self.core.on_response(id, outcome, (node, hop), context, recorder);
             }
-            SimEvent::Reconfigure { index } => self.apply_rule_change(index, recorder),
+            SimEvent::Reconfigure { index } => self.apply_change(index, recorder),
             SimEvent::ManualAction { index } => {
                 let plan = Arc::clone(&self.core.plan);
                 match plan.manual_actions[usize::from(index)] {

@@ -89,6 +89,7 @@ impl Assumption {
         let always = || match self {
             Self::Heard => (plan.network.loss_ppm > 0 && !plan.network.fifo).then_some(MESSAGES_LOST_TEXT),
             Self::InTime(_) if plan.network.loss_ppm > 0 && plan.network.fifo => Some(MESSAGES_DELAYED_TEXT),
+            Self::InTime(_) if plan.changes_timing() => Some(text!("the timing changes during the run")),
             Self::InTime(wait) => wait(settings).spurious_timeout_reason(plan),
             Self::Whole | Self::CrashStop | Self::Timers | Self::Apart => None,
         };

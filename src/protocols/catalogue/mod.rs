@@ -9,6 +9,7 @@ mod problems;
 mod sandbox;
 mod state;
 mod systems;
+mod timing;
 
 pub use assumptions::{Assumption, TimeoutBudget};
 pub use entry::{Entry, PROTOCOLS, Protocols, fill, register};
@@ -17,6 +18,7 @@ pub use problems::Problem;
 pub use sandbox::SandboxDefaults;
 pub use state::{CandidateVotersFn, StartingStateKind};
 pub use systems::CLOSEST_SCENARIOS;
+pub use timing::{Timing, TimingPreset};
 
 use crate::check::linear::Model;
 use crate::check::{Goals, LINEARIZABLE, Monitor, Property, RecoveryPhase, TooShortTimeout};
@@ -29,7 +31,7 @@ use crate::model::{
 };
 use crate::quorum::Rule;
 use crate::sim::{
-    Fault, FaultKind, Observer, Plan, PlannedReconfiguration, ReconfigurationMethod, SimulatedRun, Timeline,
+    Fault, FaultKind, Observer, Plan, ReconfigurationMethod, SettingsChange, SimulatedRun, Timeline,
     WorkloadKind,
 };
 use std::sync::Arc;
@@ -116,6 +118,8 @@ pub struct Details {
     /// The default node weights and settings of the protocol's sandbox, a live cluster for free experiments.
     #[doc(hidden)]
     pub sandbox: SandboxDefaults,
+    /// The protocol's heartbeat, and the timing of real systems.
+    pub timing: Timing,
     /// The built-in scenarios, as pairs of a name and a JSON document. The first is the default.
     pub scenarios: &'static [(&'static str, &'static str)],
 }
@@ -168,6 +172,7 @@ impl Details {
             deciding: None,
             other_key_settings: &[],
             sandbox: SandboxDefaults::symmetric(&[1; 5]),
+            timing: Timing::NONE,
             scenarios: &[],
         }
     }
@@ -288,7 +293,11 @@ impl Entry {
     /// The setting or fault of this run that breaks the [conditions](Details::conditions) of a property, if any.
     #[must_use]
     pub fn unmet_condition(&self, property: &str, plan: &Plan, settings: &Settings) -> Option<Text> {
-        self.conditions?(property, plan, settings)
+        let mut relied_on = (self.timing.relies_on)(settings).iter();
+        let is_changed = relied_on.any(|(own, setting)| *own == property && plan.changes_setting(setting));
+        let changed =
+            is_changed.then_some(text!("it relies on a lease or a timeout that changes during the run"));
+        changed.or_else(|| self.conditions?(property, plan, settings))
     }
 
     /// Returns whether the protocol guarantees a property in this run, either unconditionally or because its
@@ -372,12 +381,18 @@ fn start_run<P: Protocol>(
     let rule = plan.rule.with_twins(&[]);
     let setup = Setup::new(&rule, &plan.topology, settings);
     let (config, later) = build_configs::<P>(&setup, &plan);
-    let mut goals = (entry.goals)(&setup);
+    // A timer that was set before a change keeps its deadline.
+    let longest = plan.longest_settings(settings);
+    let mut goals = (entry.goals)(&Setup { settings: &longest, ..setup });
     if let Some(extend) = entry.extend_deadlines_for_clocks {
         extend(&mut goals, &plan, settings, end);
     }
     let mut recovery = RecoveryPhase {
-        hasty: find_too_short_timeout(entry.spec, settings, &plan),
+        hasty: find_too_short_timeout(
+            entry.spec,
+            &SettingsChange::settings_at(&plan.settings_changes, settings, end),
+            &plan,
+        ),
         ..RecoveryPhase::of(&plan, end, P::RETRIES)
     };
     // A starting log may be repaired term by term, and a deadline has room for about four such rounds.
@@ -434,25 +449,47 @@ fn group_quorum_rules<P: Protocol>(setup: &Setup<'_>) -> Vec<Rule> {
     rules
 }
 
-/// The protocol's configuration after each scheduled change of weights or quorum thresholds.
+/// The protocol's configuration after each planned change, in the order of [`Plan::change_times`].
 type ConfigsAfterChanges<P> = Arc<[Arc<<P as Protocol>::Config>]>;
 
-/// Returns the protocol's initial configuration, and its configuration after each scheduled change of the quorum
-/// rule, as if an operator had applied the change to all nodes at once.
+/// Returns the protocol's initial configuration, and its configuration after each planned change, as if an operator had
+/// applied the change to all nodes at once.
 fn build_configs<P: Protocol>(setup: &Setup<'_>, plan: &Plan) -> (P::Config, ConfigsAfterChanges<P>) {
-    let changes: Vec<Rule> = plan.changes.iter().map(|change| change.rule.with_twins(&[])).collect();
+    let rules: Vec<Rule> = plan.changes.iter().map(|change| change.rule.with_twins(&[])).collect();
     let config = |setup: &Setup<'_>| {
         let mut config = P::configure(setup);
-        P::plan(&mut config, &changes);
+        P::plan(&mut config, &rules);
         config
     };
     // A change through the log needs no configuration of its own, and building one takes quadratic time.
     let unused = std::cell::LazyCell::new(|| Arc::new(config(setup)));
-    let after_change = |(rule, change): (&Rule, &PlannedReconfiguration)| match change.by {
-        ReconfigurationMethod::Hand => {
-            Arc::new(config(&Setup { rule, began: Some(setup.rule.weights()), ..*setup }))
+    let after_change = |(index, at)| {
+        if plan.changes.get::<usize>(index).is_some_and(|change| change.by == ReconfigurationMethod::Log) {
+            return Arc::clone(&unused);
         }
-        ReconfigurationMethod::Log => Arc::clone(&unused),
+        let (rule, topology, settings) = config_files_after(setup, plan, index, at);
+        let began = rule.map(|_| setup.rule.weights());
+        let rule = rule.map_or(setup.rule, |index| &rules[index]);
+        Arc::new(config(&Setup { rule, began, topology: &topology, settings: &settings }))
     };
-    (config(setup), changes.iter().zip(&plan.changes).map(after_change).collect())
+    (config(setup), plan.change_times().enumerate().map(after_change).collect())
+}
+
+/// Returns what the configuration files hold after the change with this index, which happens at `at`: the index of the
+/// change that set their quorum rule, if any, the topology and the settings. Simultaneous changes are made in the order
+/// of their indices.
+fn config_files_after(
+    setup: &Setup<'_>,
+    plan: &Plan,
+    index: usize,
+    at: Time,
+) -> (Option<usize>, Topology, Settings) {
+    let by_hand = plan.changes.iter().zip(0..).filter(|(change, _)| change.by == ReconfigurationMethod::Hand);
+    let rule = by_hand.map(|(change, own)| (change.at, own)).filter(|own| *own <= (at, index)).max();
+    let made = plan.settings_changes.iter().zip(plan.changes.len()..);
+    let made =
+        &plan.settings_changes[..made.take_while(|(change, own)| (change.at, *own) <= (at, index)).count()];
+    let priorities = SettingsChange::priorities_at(made, at).unwrap_or(&setup.topology.priorities).to_vec();
+    let topology = Topology { priorities, ..setup.topology.clone() };
+    (rule.map(|(_, own)| own), topology, SettingsChange::settings_at(made, setup.settings, at))
 }

@@ -5,7 +5,7 @@ use super::component::Electorate;
 use super::detector::SETTLING_HEARTBEATS;
 use super::properties::{PrimaryChain, PrimaryEventuallyForms, PrimaryTimelyReplies};
 use super::{DynamicVoting, Set};
-use crate::catalogue::{Details, Listed, Problem, ProtocolSummary, scenarios};
+use crate::catalogue::{Details, Listed, Problem, ProtocolSummary, Timing, TimingPreset, scenarios};
 use crate::check::linear::Model;
 use crate::check::{
     Agreement, ClientAnswered, CoveragePoint, Goals, LeaderReplaced, LogMatching, STATE_MACHINE_SAFETY,
@@ -86,6 +86,17 @@ impl Listed for DynamicVoting {
         ],
         keywords: "Galera MariaDB Percona corosync Pacemaker Proxmox split brain 脑裂 主分量 主组件",
         deciding: Some("tie-breaker"),
+        timing: Timing {
+            main: &["suspect", "heartbeat"],
+            presets: &[
+                // `EvsSuspectTimeout` and `EvsKeepalivePeriod` in gcomm/src/defaults.cpp.
+                TimingPreset {
+                    system: "Galera",
+                    values: &[("heartbeat", 1_000, 1_000), ("suspect", 5_000, 5_000)],
+                },
+            ],
+            ..Timing::NONE
+        },
         ..Details::of::<Self>()
     };
 }

@@ -2,7 +2,7 @@
 
 use super::properties::{StaleTokenHolder, TokensRise};
 use super::{LockService, Set};
-use crate::catalogue::{Details, Listed, Problem, ProtocolSummary, SandboxDefaults, scenarios};
+use crate::catalogue::{Details, Listed, Problem, ProtocolSummary, SandboxDefaults, Timing, scenarios};
 use crate::check::linear::Model;
 use crate::check::{
     Agreement, ClientAnswered, CoveragePoint, ElectionSafety, Goals, LeaseExclusion, LockGranted,
@@ -112,6 +112,7 @@ impl Listed for LockService {
                     &[("retry", SettingValue::Range(SpanRange { least: Span::ms(120), most: Span::ms(160) }))]
                 },
             ),
+        timing: Timing { fixed: &["lease"], ..Timing::ELECTIONS },
         ..Details::of::<Self>()
     };
 }

@@ -2,7 +2,7 @@
 
 use super::{ACQUIRE, MajorityLock, Set};
 use crate::catalogue::{
-    Assumption, Details, Listed, Problem, ProtocolSummary, SandboxDefaults, TimeoutBudget,
+    Assumption, Details, Listed, Problem, ProtocolSummary, SandboxDefaults, TimeoutBudget, Timing,
     UnguaranteedProperty, scenarios,
 };
 use crate::check::{
@@ -103,6 +103,10 @@ impl Listed for MajorityLock {
         ],
         keywords: "Redlock Redis distributed lock 分布式锁",
         sandbox: SandboxDefaults::asymmetric(&[1, 1, 1, 0, 0, 0], 4),
+        timing: Timing {
+            relies_on: |_| &[("lease-exclusion", "lease"), ("no-late-writes", "lease")],
+            ..Timing::NONE
+        },
         ..Details::of::<Self>()
     };
 }

@@ -2,7 +2,7 @@
 
 use super::properties::LeaderOrderBroken;
 use super::{ACCEPT, MultiPaxos, PREPARE, Set};
-use crate::catalogue::{Details, Listed, Problem, ProtocolSummary, StartingStateKind, scenarios};
+use crate::catalogue::{Details, Listed, Problem, ProtocolSummary, StartingStateKind, Timing, scenarios};
 use crate::check::linear::Model;
 use crate::check::{
     Agreement, ClientAnswered, CoveragePoint, Goals, KnownToAll, LeaderReplaced, NoGap, ProgressRequirements,
@@ -108,6 +108,12 @@ impl Listed for MultiPaxos {
             "long-lease",
         ],
         keywords: "Spanner replicated state machine 复制状态机",
+        timing: Timing {
+            relies_on: |settings| {
+                if Set::of(settings).leases { &[("linearizable", "election")] } else { &[] }
+            },
+            ..Timing::ELECTIONS
+        },
         ..Details::of::<Self>()
     };
 }

@@ -4,7 +4,8 @@
 use super::properties::{AcknowledgedWritesSurvive, LogsConverge, OnePrimary};
 use super::{PrimaryBackup, Set};
 use crate::catalogue::{
-    Assumption, Details, Listed, Problem, ProtocolSummary, TimeoutBudget, UnguaranteedProperty, scenarios,
+    Assumption, Details, Listed, Problem, ProtocolSummary, TimeoutBudget, Timing, UnguaranteedProperty,
+    scenarios,
 };
 use crate::check::linear::Model;
 use crate::check::{
@@ -126,6 +127,7 @@ impl Listed for PrimaryBackup {
         ],
         keywords: "split brain failover master slave replica 脑裂 主从 主备 故障转移",
         deciding: Some("wait"),
+        timing: Timing::with_heartbeat(&["failover", "heartbeat"]),
         ..Details::of::<Self>()
     };
 }

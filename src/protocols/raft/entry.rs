@@ -3,7 +3,9 @@
 use super::properties::ExplainedLivenessCheck;
 use super::spec::LogBacktracking;
 use super::{COMMIT, ELECT, Raft, Set};
-use crate::catalogue::{Details, Listed, Problem, ProtocolSummary, StartingStateKind, scenarios};
+use crate::catalogue::{
+    Details, Listed, Problem, ProtocolSummary, StartingStateKind, Timing, TimingPreset, scenarios,
+};
 use crate::check::linear::Model;
 use crate::check::{
     Agreement, ClientAnswered, CoveragePoint, ElectionSafety, Goals, KnownToAll, LeaderAppendOnly,
@@ -157,6 +159,35 @@ impl Listed for Raft {
             "cap",
         ],
         keywords: "etcd Consul Kubernetes KRaft TiKV CockroachDB MongoDB leader election 选主",
+        timing: Timing {
+            relies_on: |settings| match Set::of(settings).reads {
+                super::spec::ReadsBy::Lease => &[("linearizable", "election")],
+                super::spec::ReadsBy::Log | super::spec::ReadsBy::ReadIndex => &[],
+            },
+            presets: &[
+                // `ElectionMs` and `TickMs` in server/embed/config.go. Each timeout is drawn from up to twice `ElectionMs`.
+                TimingPreset {
+                    system: "etcd",
+                    values: &[("election", 1_000, 2_000), ("heartbeat", 100, 100)],
+                },
+                // `RaftConfig` in pkg/base/config.go: 4 to 8 ticks of 500 ms, and a heartbeat every 2 ticks.
+                TimingPreset {
+                    system: "CockroachDB",
+                    values: &[("election", 2_000, 4_000), ("heartbeat", 1_000, 1_000)],
+                },
+                // `DefaultConfig` of hashicorp/raft, times `DefaultRaftMultiplier` (5). Heartbeats come after a tenth of the timeout.
+                TimingPreset {
+                    system: "Consul",
+                    values: &[("election", 5_000, 10_000), ("heartbeat", 500, 500)],
+                },
+                // raftstore/src/store/config.rs: 10 to 20 ticks of 1 s, and a heartbeat every 2 ticks.
+                TimingPreset {
+                    system: "TiKV",
+                    values: &[("election", 10_000, 20_000), ("heartbeat", 2_000, 2_000)],
+                },
+            ],
+            ..Timing::ELECTIONS
+        },
         ..Details::of::<Self>()
     };
 }

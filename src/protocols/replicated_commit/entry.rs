@@ -5,7 +5,7 @@ use super::mvcc::MvccOptions;
 use super::properties::PerGroupProperty;
 use super::properties::snapshots::{ConsistentSnapshot, EXTERNAL_CONSISTENCY, ExternalConsistency};
 use super::{MvccNode, ReplicatedCommit, Set};
-use crate::catalogue::{Details, Listed, Problem, ProtocolSummary, SandboxDefaults, scenarios};
+use crate::catalogue::{Details, Listed, Problem, ProtocolSummary, SandboxDefaults, Timing, scenarios};
 use crate::check::linear::Model;
 use crate::check::{
     AllParticipantsDecide, AllPrepared, ClientAnswered, CommitAgreement, CoveragePoint, ElectionSafety,
@@ -96,6 +96,7 @@ impl Listed for ReplicatedCommit {
         ],
         keywords: "Spanner CockroachDB TiDB 2PC shards distributed transaction MVCC snapshot TrueTime 分布式事务 分片 多版本 快照读",
         sandbox: SandboxDefaults::asymmetric(&[1; 6], 2),
+        timing: Timing::ELECTIONS,
         ..Details::of::<Self>()
     };
 }

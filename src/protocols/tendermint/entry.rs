@@ -2,7 +2,9 @@
 
 use super::properties::ValidCertificates;
 use super::{PRECOMMIT, PREVOTE, SPEC, Tendermint, TendermintSettings};
-use crate::catalogue::{Details, Listed, Problem, ProtocolSummary, SandboxDefaults, scenarios};
+use crate::catalogue::{
+    Details, Listed, Problem, ProtocolSummary, SandboxDefaults, Timing, TimingPreset, scenarios,
+};
 use crate::check::linear::Model;
 use crate::check::{
     ClientAnswered, CoveragePoint, Goals, NoConflictingVotes, NoFork, ProgressRequirements,
@@ -92,6 +94,21 @@ impl Listed for Tendermint {
         ],
         keywords: "Byzantine BFT CometBFT Cosmos blockchain proof of stake liar 拜占庭 区块链 权益证明",
         sandbox: SandboxDefaults::symmetric(&[1; 4]),
+        timing: Timing {
+            presets: &[
+                // `DefaultConsensusConfig` in config/config.go. `TimeoutCommit` is the nearest to `idle`.
+                TimingPreset {
+                    system: "CometBFT",
+                    values: &[
+                        ("propose", 3_000, 3_000),
+                        ("vote", 1_000, 1_000),
+                        ("growth", 500, 500),
+                        ("idle", 1_000, 1_000),
+                    ],
+                },
+            ],
+            ..Timing::NONE
+        },
         ..Details::of::<Self>()
     };
 }

@@ -5,7 +5,7 @@ use super::properties::{
     TotalOrder,
 };
 use super::{COMMIT, DISCOVER, SYNC, Set, Zab};
-use crate::catalogue::{Details, Listed, Problem, ProtocolSummary, scenarios};
+use crate::catalogue::{Details, Listed, Problem, ProtocolSummary, Timing, TimingPreset, scenarios};
 use crate::check::linear::Model;
 use crate::check::{
     Agreement, ClientAnswered, CoveragePoint, ElectionSafety, Goals, KnownToAll, LeaderReplaced,
@@ -109,6 +109,21 @@ impl Listed for Zab {
             "unordered-channels",
         ],
         keywords: "ZooKeeper atomic broadcast 原子广播",
+        timing: Timing {
+            presets: &[
+                // `tickTime` × `syncLimit` in conf/zoo_sample.cfg, a ping every half tick, and `finalizeWait`.
+                TimingPreset {
+                    system: "ZooKeeper",
+                    values: &[
+                        ("timeout", 10_000, 10_000),
+                        ("tick", 1_000, 1_000),
+                        ("notify", 200, 200),
+                        ("settle", 200, 200),
+                    ],
+                },
+            ],
+            ..Timing::with_heartbeat(&["timeout", "tick"])
+        },
         ..Details::of::<Self>()
     };
 }

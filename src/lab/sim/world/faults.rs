@@ -1,8 +1,8 @@
-//! Applies faults and reconfigurations during a run: crashes, pauses, clock jumps and changes of the quorum rule.
+//! Applies faults and reconfigurations during a run: crashes, pauses, clock jumps and planned changes.
 
 use super::{Replica, World};
 use crate::model::{Durable, NodeId, Op, Protocol, TimerKind};
-use crate::sim::change::ReconfigurationMethod;
+use crate::sim::change::{ChangeKind, ReconfigurationMethod};
 use crate::sim::core::SimEvent;
 use crate::sim::host::Health;
 use crate::sim::observe::Nodes;
@@ -67,24 +67,22 @@ impl<P: Protocol> World<P> {
         }
     }
 
-    /// Applies a planned change of the quorum rule. A manual change takes effect on all nodes at once. Otherwise, a
-    /// client sends the change to the leader, or to the first running node if there is no leader.
-    pub(super) fn apply_rule_change(&mut self, which: u8, recorder: Option<&mut Recorder>) {
-        let Some(change) = self.core.plan.changes.get(usize::from(which)) else { return };
+    /// Applies a planned change. One through the log is sent by a client to the leader, or to the first running node if
+    /// there is no leader. Any other takes effect on all nodes at once.
+    pub(super) fn apply_change(&mut self, which: u8, recorder: Option<&mut Recorder>) {
+        let (index, rule_changes) = (usize::from(which), &self.core.plan.changes);
+        let Some(change) = rule_changes.get(index) else {
+            let detail =
+                RecordDetail::Change { which: index - rule_changes.len(), kind: ChangeKind::Settings };
+            return self.replace_config_files(which, detail, recorder);
+        };
         match change.by {
             ReconfigurationMethod::Hand => {
                 self.core.configured_rule_index = which + 1;
-                if let Some(config) = self.planned_configs.get(usize::from(which)) {
-                    self.config = Arc::clone(config);
-                }
                 self.record_config_file_rule();
-                if let Some(recorder) = recorder {
-                    let by_log = self.replicas.iter().any(|replica| replica.state.in_force().now > 0);
-                    let change = RecordDetail::Change { which: which.into(), by_log };
-                    recorder.push(Record::new(self.core.now, NodeId(0), change));
-                    NodeId::all(self.count())
-                        .for_each(|node| self.maybe_record_write_path(node, &self.inspect(node), recorder));
-                }
+                let is_ignored = self.replicas.iter().any(|replica| replica.state.in_force().now > 0);
+                let kind = if is_ignored { ChangeKind::IgnoredRule } else { ChangeKind::Rule };
+                self.replace_config_files(which, RecordDetail::Change { which: index, kind }, recorder);
             }
             ReconfigurationMethod::Log => {
                 let up = NodeId::all(self.count()).filter(|node| self.health(*node) == Health::Up);
@@ -98,6 +96,18 @@ impl<P: Protocol> World<P> {
                 });
                 self.core.send_manual_request(Op::Reweigh { to: which }, best.unwrap_or(NodeId(0)), recorder);
             }
+        }
+    }
+
+    fn replace_config_files(&mut self, change: u8, detail: RecordDetail, recorder: Option<&mut Recorder>) {
+        self.core.last_file_change = Some(change);
+        if let Some(config) = self.planned_configs.get(usize::from(change)) {
+            self.config = Arc::clone(config);
+        }
+        if let Some(recorder) = recorder {
+            recorder.push(Record::new(self.core.now, NodeId(0), detail));
+            NodeId::all(self.count())
+                .for_each(|node| self.maybe_record_write_path(node, &self.inspect(node), recorder));
         }
     }
 

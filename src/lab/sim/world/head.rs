@@ -28,7 +28,7 @@ impl<P: Protocol> AnyWorld for World<P> {
     fn copy(&mut self, other: &dyn Any) -> bool {
         let Some(other) = other.downcast_ref::<Self>() else { return false };
         let Self { initial_config, planned_configs, .. } = std::mem::replace(self, other.clone());
-        let change = usize::from(self.core.configured_rule_index).checked_sub(1);
+        let change = self.core.last_file_change.map(usize::from);
         self.config =
             Arc::clone(change.and_then(|index| planned_configs.get(index)).unwrap_or(&initial_config));
         (self.initial_config, self.planned_configs) = (initial_config, planned_configs);

@@ -2,7 +2,9 @@
 
 use super::spec::Acks;
 use super::{Kafka, SPEC, Set};
-use crate::catalogue::{Details, Listed, Problem, ProtocolSummary, SandboxDefaults, scenarios};
+use crate::catalogue::{
+    Details, Listed, Problem, ProtocolSummary, SandboxDefaults, Timing, TimingPreset, scenarios,
+};
 use crate::failover::entry::{
     LOGS_AGREE_ID, base_details, external_write_loss_cause, ignored_weights_warning, liveness_goals,
     setting_too_large_warning, too_few_nodes_warning,
@@ -60,6 +62,7 @@ impl Listed for Kafka {
                 ]
             },
         ),
+        timing: Timing { presets: &[TimingPreset { system: "Kafka", values: &[] }], ..Timing::NONE },
         ..base_details::<Self>()
     };
 }

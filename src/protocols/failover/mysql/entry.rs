@@ -1,7 +1,9 @@
 //! MySQL's catalogue entry: its guarantees and the scenarios that demonstrate them.
 
 use super::{MySql, SPEC, Set};
-use crate::catalogue::{Details, Listed, Problem, ProtocolSummary, SandboxDefaults, scenarios};
+use crate::catalogue::{
+    Details, Listed, Problem, ProtocolSummary, SandboxDefaults, Timing, TimingPreset, scenarios,
+};
 use crate::failover::entry::{
     base_details, external_write_loss_cause, ignored_weights_warning, liveness_goals,
     setting_too_large_warning,
@@ -69,6 +71,7 @@ impl Listed for MySql {
                 ]
             },
         ),
+        timing: Timing { presets: &[TimingPreset { system: "MySQL", values: &[] }], ..Timing::NONE },
         ..base_details::<Self>()
     };
 }

@@ -2,7 +2,9 @@
 
 use super::spec::{Commit, Mode};
 use super::{Patroni, SPEC, Set};
-use crate::catalogue::{Details, Listed, Problem, ProtocolSummary, SandboxDefaults, scenarios};
+use crate::catalogue::{
+    Details, Listed, Problem, ProtocolSummary, SandboxDefaults, Timing, TimingPreset, scenarios,
+};
 use crate::failover::entry::{
     LOGS_AGREE_ID, ONE_PRIMARY_ACKNOWLEDGES_ID, base_details, external_write_loss_cause,
     ignored_weights_warning, liveness_goals, too_few_nodes_warning,
@@ -63,6 +65,7 @@ impl Listed for Patroni {
                 ]
             },
         ),
+        timing: Timing { presets: &[TimingPreset { system: "Patroni", values: &[] }], ..Timing::NONE },
         ..base_details::<Self>()
     };
 }
@@ -100,6 +103,10 @@ fn fencing_failure_reason(plan: &Plan, set: &Set) -> Option<Text> {
         || plan.manual_actions.iter().any(is_timed)
     {
         Some(text!("leases depend on accurate clocks and timers"))
+    } else if plan.changes_timing() {
+        Some(text!(
+            "a lease that was granted before the timing changed may end sooner than its holder expects"
+        ))
     } else {
         set.failsafe.then_some(text!("in failsafe mode, a primary keeps running without a lease"))
     }

@@ -2,7 +2,8 @@
 
 use super::{Redis, SPEC, Set};
 use crate::catalogue::{
-    Details, Listed, Problem, ProtocolSummary, SandboxDefaults, UnguaranteedProperty, scenarios,
+    Details, Listed, Problem, ProtocolSummary, SandboxDefaults, Timing, TimingPreset, UnguaranteedProperty,
+    scenarios,
 };
 use crate::failover::entry::{
     ONE_PRIMARY_ACKNOWLEDGES_ID, WRITES_KEPT, base_details, ignored_weights_warning, liveness_goals,
@@ -73,6 +74,7 @@ impl Listed for Redis {
                 ]
             },
         ),
+        timing: Timing { presets: &[TimingPreset { system: "Redis", values: &[] }], ..Timing::NONE },
         ..base_details::<Self>()
     };
 }
