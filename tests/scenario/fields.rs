@@ -36,7 +36,7 @@ fn members(scenario: &Scenario) -> Vec<(&'static str, String)> {
     all!(
         id title text weights names vocabulary twins lies sites latencies arbiters priorities leader cluster
         thresholds quorums as_written settings seed duration start network disk clocks logs state timers_by_hand clients
-        consecutive_values faults changes manual_actions claims beside story captions sweep next handout is_outdated unfit recording
+        consecutive_values faults changes settings_changes manual_actions claims beside story captions sweep next handout is_outdated unfit recording
     )
 }
 
@@ -91,7 +91,10 @@ fn samples() -> Vec<Sample> {
         ("clients", json!([{"target": "S5"}])),
         ("consecutive_values", json!(true)),
         ("faults", stop.clone()),
-        ("changes", json!([{"at": 200, "weights": [1, 1, 1, 1, 3]}])),
+        (
+            "changes",
+            json!([{"at": 200, "weights": [1, 1, 1, 1, 3], "settings": {"heartbeat": 9}, "priorities": {"S5": 2}}]),
+        ),
         ("by_hand", json!([{"propose": "S5", "write": {"value": "a"}, "at": 100}])),
         ("claims", json!(["clean"])),
         ("beside", json!({"protocol": "raft", "fork": {"faults": stop}})),

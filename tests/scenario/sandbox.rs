@@ -4,6 +4,7 @@ mod controls;
 mod picture;
 mod present;
 mod time_bar;
+mod timing;
 mod truth;
 
 use crate::support::session::Apply;

@@ -77,6 +77,9 @@ pub(super) fn record_to_json(trace: &Trace, event: u32, record: &Record, spec: &
             object["opens"] = opens.into();
         }
         RecordDetail::Level { level } => object["level"] = level.into(),
+        RecordDetail::Change { which, kind: crate::sim::ChangeKind::Settings } => {
+            object["settings_change"] = (which + 1).into()
+        }
         RecordDetail::Change { which, .. } => object["change"] = (which + 1).into(),
         RecordDetail::Written | RecordDetail::Boot | RecordDetail::Pause | RecordDetail::Resume => {}
     }

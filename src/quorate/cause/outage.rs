@@ -146,7 +146,7 @@ impl RunExplainer<'_> {
             let topology = &self.cluster.plan().topology;
             let never_stands = failed.obstacles.iter().find(|(node, own)| {
                 matches!(own, Obstacle::Refused(_))
-                    && topology.priority(*node) == 0
+                    && self.cluster.plan().priority_at(*node, period.from) == 0
                     && !topology.arbiters.contains(*node)
             });
             return Some(match never_stands.filter(|_| successor.is_none()) {

@@ -69,6 +69,7 @@ fn print_answer(
             now = now.summary
         ));
     }
+    lines.extend(edited.describe_any_slow_heartbeat().map(|text| text.get(lang).to_owned()));
     lines.extend(changed.comparison.trade_off(lang).map(|cost| cost.label + &cost.text));
     for line in lines.iter().filter(|line| !line.is_empty()) {
         writeln!(out, "{}", names.apply(line))?;
@@ -99,6 +100,9 @@ fn print_narration(
         }
     }
     print_outages(scenario, &*run, lang, out)?;
+    if let Some(text) = scenario.describe_any_slow_heartbeat() {
+        writeln!(out, "\n{}", text.get(lang))?;
+    }
     if cut_short {
         out.flush()?;
         print_diagnostic(&said!(

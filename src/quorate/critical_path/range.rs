@@ -194,6 +194,7 @@ fn postponed(scenario: &Scenario, from: Time, delay: Span) -> Scenario {
         | ManualAction::Duplicate { .. } => None,
     });
     let changes = later.changes.iter_mut().map(|change| &mut change.at);
+    let changes = changes.chain(later.settings_changes.iter_mut().map(|change| &mut change.at));
     let starts = later.clients.iter_mut().map(|client| &mut client.start);
     for at in faults.chain(actions).flatten().chain(changes).chain(starts).filter(|at| **at >= from) {
         *at = *at + delay;

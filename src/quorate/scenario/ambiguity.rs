@@ -28,7 +28,7 @@ pub(super) struct Omissions {
 struct RunOmissions {
     /// A bit for each of the protocol's `settings_in_seconds` that is a number without a unit.
     units: u32,
-    /// A bit for each change without `by`.
+    /// A bit for each change of weights without `by`.
     methods: u32,
     /// Whether every change was by hand under the last protocol that offered a choice.
     has_chosen_hand: bool,
@@ -43,7 +43,13 @@ impl Omissions {
             let is_bare = |id: &&str| settings.and_then(|all| as_number(all.get(*id)?)).is_some();
             RunOmissions {
                 units: bit_mask(entry.settings_in_seconds.iter().map(is_bare)),
-                methods: bit_mask(changes.into_iter().flat_map(items).map(|change| change["by"].is_null())),
+                methods: bit_mask(
+                    changes
+                        .into_iter()
+                        .flat_map(items)
+                        .filter(|change| !change["weights"].is_null())
+                        .map(|change| change["by"].is_null()),
+                ),
                 has_chosen_hand: false,
             }
         };

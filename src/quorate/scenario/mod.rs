@@ -34,6 +34,7 @@ mod series;
 mod side_by_side;
 mod sites;
 mod story;
+mod timing;
 mod tours;
 mod vocabulary;
 mod votes;
@@ -94,7 +95,7 @@ pub use parameter::Parameter;
 pub use published::PUBLISHED_EXPERIMENTS;
 pub use quorum_notation::QuorumNotation;
 pub use recording::{Legend, Recording};
-pub use sandbox::NetworkCondition;
+pub use sandbox::{BRIEF_PAUSE, NetworkCondition};
 pub use series::{SweepSpec, SweepStatistic};
 pub use side_by_side::{Fork, SecondProtocol};
 pub(crate) use sites::{one_expr_per_vote, resolve_node_or_site, site_id_of, site_member};
@@ -117,7 +118,8 @@ use crate::model::{
 };
 use crate::quorum::Rule;
 use crate::sim::{
-    ClientPlan, Clock, Delay, Fault, ManualAction, Network, Plan, PlannedReconfiguration, SimulatedRun,
+    ClientPlan, Clock, Delay, Fault, ManualAction, Network, Plan, PlannedReconfiguration, SettingsChange,
+    SimulatedRun,
 };
 use std::sync::Arc;
 
@@ -191,6 +193,8 @@ pub struct Scenario {
     pub faults: Vec<Fault>,
     /// Changes of weights and thresholds during the run.
     pub changes: Vec<PlannedReconfiguration>,
+    /// Changes of timing and priorities during the run, sorted by time. In a file, they are entries of `changes` too.
+    pub settings_changes: Vec<SettingsChange>,
     /// The manual actions on messages and nodes.
     pub manual_actions: Vec<ManualAction>,
     /// The author's claims about the run; tests replay them.
@@ -254,6 +258,7 @@ impl Scenario {
             consecutive_values: false,
             faults: Vec::new(),
             changes: Vec::new(),
+            settings_changes: Vec::new(),
             manual_actions: Vec::new(),
             claims: Vec::new(),
             beside: None,
@@ -332,6 +337,7 @@ impl Scenario {
             faults: self.faults.iter().filter(|fault| fault.enabled).cloned().collect(),
             manual_actions: self.manual_actions.clone(),
             changes: self.changes.iter().map(kept).collect(),
+            settings_changes: self.settings_changes.clone(),
             timers_by_hand: self.timers_by_hand,
             clients: self.clients.clone(),
             consecutive_values: self.consecutive_values,
@@ -349,7 +355,12 @@ impl Scenario {
     /// note and not one of the [warnings](Self::warnings).
     #[must_use]
     pub fn settings_warning(&self) -> Option<Witness> {
-        self.entry.setup_warning?(&Setup::new(&self.rule(), &self.topology(), &self.settings))
+        let changes = self.settings_changes.iter().map(|change| change.at);
+        [Time(0)].into_iter().chain(changes).find_map(|at| self.settings_warning_at(at))
+    }
+
+    pub(crate) fn settings_warning_at(&self, at: Time) -> Option<Witness> {
+        self.entry.setup_warning?(&Setup::new(&self.rule(), &self.topology(), &self.settings_at(at)))
     }
 
     /// The quorum rules of the run: a single one for all nodes, or one per group, in which nodes outside the

@@ -186,7 +186,7 @@ impl Parameter {
             }
             Self::Setting(_) => {
                 let (setting, value) = self.setting(scenario, value)?;
-                changed.settings.set(setting.id, value);
+                changed.set_setting(setting.id, value);
                 if changed.quorums.is_some() && changed.quorum_system_error().is_some() {
                     changed.quorums = None;
                 }

@@ -16,6 +16,9 @@ const SEED: u64 = 6;
 const LINK_DELAY: Delay = Delay::Uniform { least: 18_000, most: 24_000 };
 const CLIENT_DELAY: Delay = Delay::Constant(10_000);
 
+/// The length of a pause that ends by itself, like one for garbage collection.
+pub const BRIEF_PAUSE: Span = Span::ms(300);
+
 const REGIONS: [Text; 3] = [text!("East"), text!("West"), text!("Europe")];
 /// Two regions, by index, and the one-way delay between them in ms.
 const REGION_LATENCIES: [([usize; 2], u64); 3] = [([0, 1], 32), ([0, 2], 40), ([1, 2], 70)];
@@ -129,9 +132,7 @@ impl Scenario {
         let mut sandbox =
             Self { thresholds, weights, seed: SEED, consecutive_values: true, ..Self::plain(entry, nodes) };
         (sandbox.network.delay, sandbox.network.clients) = (LINK_DELAY, CLIENT_DELAY);
-        for (id, value) in entry.sandbox.settings {
-            sandbox.settings.set(id, *value);
-        }
+        sandbox.settings = entry.preset_settings(None);
         sandbox.clients = default_clients(&sandbox);
         sandbox
     }
@@ -258,7 +259,10 @@ impl Scenario {
     /// Removes the faults, repairs and manual actions after a time.
     pub(crate) fn remove_actions_after(&mut self, now: Time) {
         self.faults.retain(|fault| fault.from <= now);
-        self.faults.iter_mut().for_each(|fault| _ = fault.until.take_if(|until| *until > now));
+        for fault in &mut self.faults {
+            let is_one_action = fault.kind.is_pause() && fault.until == Some(fault.from + BRIEF_PAUSE);
+            fault.until.take_if(|until| *until > now && !is_one_action);
+        }
         self.manual_actions.retain_mut(|action| {
             if let ManualAction::Hold { until, .. } = action {
                 until.take_if(|until| *until > now);

@@ -13,7 +13,7 @@ use super::{Claim, QuorumNotation, Quorums, TITLE_MAX};
 use crate::catalogue::Entry;
 use crate::model::{COPIES, SettingValue, Settings};
 use crate::quorum::{Rule, find_disjoint_quorums};
-use crate::sim::{Fault, ManualAction, Network, PlannedReconfiguration};
+use crate::sim::{Fault, ManualAction, Network, PlannedReconfiguration, SettingsChange};
 use serde_json::Value;
 
 /// The configuration of the second protocol in a side-by-side scenario.
@@ -31,6 +31,8 @@ pub struct SecondProtocol {
     pub timers_by_hand: bool,
     /// Changes of weights and thresholds during the run.
     pub changes: Vec<PlannedReconfiguration>,
+    /// Changes of timing and priorities during the run.
+    pub settings_changes: Vec<SettingsChange>,
     /// The manual actions in the second run.
     pub manual_actions: Vec<ManualAction>,
     /// Claims about the second run.
@@ -63,7 +65,7 @@ impl SecondProtocol {
     #[must_use]
     pub(super) fn from_scenario(scenario: Scenario) -> Self {
         let Scenario { entry, thresholds, quorums, settings, timers_by_hand, changes, .. } = scenario;
-        let Scenario { manual_actions, claims, .. } = scenario;
+        let Scenario { settings_changes, manual_actions, claims, .. } = scenario;
         Self {
             entry,
             thresholds,
@@ -71,6 +73,7 @@ impl SecondProtocol {
             settings,
             timers_by_hand,
             changes,
+            settings_changes,
             manual_actions,
             claims,
             fork: None,
@@ -236,6 +239,7 @@ impl Scenario {
             settings,
             timers_by_hand,
             changes,
+            settings_changes,
             manual_actions,
             claims,
             fork,
@@ -255,6 +259,7 @@ impl Scenario {
             settings,
             timers_by_hand,
             changes,
+            settings_changes,
             manual_actions,
             claims,
             as_written: self.as_written.swapped(),

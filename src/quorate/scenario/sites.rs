@@ -121,8 +121,11 @@ impl Scenario {
         self.normalize_state();
         self.arbiters = self.arbiters.and(all);
         self.leader = self.leader.filter(|node| self.can_lead(*node));
-        self.priorities.truncate(all.len());
-        while self.priorities.pop_if(|priority| *priority == DEFAULT_PRIORITY).is_some() {}
+        let changed = self.settings_changes.iter_mut().filter_map(|change| change.priorities.as_mut());
+        for priorities in changed.chain([&mut self.priorities]) {
+            priorities.truncate(all.len());
+            while priorities.pop_if(|priority| *priority == DEFAULT_PRIORITY).is_some() {}
+        }
     }
 }
 

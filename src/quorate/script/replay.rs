@@ -150,14 +150,14 @@ pub(crate) struct Replay {
 }
 
 impl Replay {
-    /// Replays a run up to an event. Returns `None` for a run with changes of weights or Byzantine nodes.
+    /// Replays a run up to an event. Returns `None` for a run with planned changes or Byzantine nodes.
     pub(crate) fn from_run(
         settings: &Settings,
         run: &dyn SimulatedRun,
         until: u32,
         recording: &Recording,
     ) -> Option<Self> {
-        if !run.plan().changes.is_empty() || !run.rule().liars().is_empty() {
+        if run.plan().change_times().next().is_some() || !run.rule().liars().is_empty() {
             return None;
         }
         let mut config = ScriptNode::configure(&run.plan().setup(settings));

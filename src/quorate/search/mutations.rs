@@ -1,6 +1,6 @@
 //! Mutations of a scenario's times, fault windows and nodes that keep the scenario valid.
 
-use crate::model::{NodeId, NodeSet, Span, Spec, Time};
+use crate::model::{CompactSort as _, NodeId, NodeSet, Span, Spec, Time};
 use crate::quorum::Rule;
 use crate::scenario::{DURATION_MAX, Scenario};
 use crate::sim::{FaultKind, ManualAction, MessageSelector};
@@ -54,6 +54,8 @@ pub(super) fn map_event_times(scenario: &mut Scenario, mut change: impl FnMut(us
     for planned in &mut scenario.changes {
         changed(&mut planned.at);
     }
+    scenario.settings_changes.iter_mut().for_each(|planned| changed(&mut planned.at));
+    scenario.settings_changes.compact_sort_by_key(|planned| planned.at);
     for client in &mut scenario.clients {
         changed(&mut client.start);
     }

@@ -103,6 +103,7 @@ pub(crate) fn truncate_scenario(scenario: &mut Scenario, at: Time) {
         entry.until = entry.until.filter(|until| *until <= at);
     }
     scenario.changes.retain(|change| change.at <= at);
+    scenario.settings_changes.retain(|change| change.at <= at);
     // Keep later `Deliver` and `Drop` actions, because they already stop the message from arriving earlier.
     let withholds =
         |action: &ManualAction| matches!(action, ManualAction::Deliver { .. } | ManualAction::Drop { .. });

@@ -185,6 +185,8 @@ pub enum Rejected {
     InvalidName(InputError),
     /// A cluster, a script or the edited scenario would be invalid in a scenario file.
     Invalid(InputError),
+    /// The run has no room for another change of timing or priorities.
+    TooManyChanges,
 }
 
 impl From<Playback> for Command {

@@ -34,11 +34,12 @@ impl Session {
             && goal.is_none_or(|goal| goal.solution.fields().any(|own| own == field))
     }
 
-    /// Returns the fields that may be edited, or `None` if all may be. Live changes of votes are stored in `changes`.
+    /// Returns the fields that may be edited, or `None` if all may be. Live changes are stored in `changes`.
     pub(super) fn allowed_fields(&self) -> Option<Vec<&'static str>> {
         let mut fields = self.editable_fields.clone()?;
-        let has_votes = fields.iter().any(|field| matches!(*field, "weights" | "thresholds"));
-        fields.extend((has_votes && self.are_actions_live()).then_some("changes"));
+        let can_change =
+            fields.iter().any(|field| matches!(*field, "weights" | "thresholds" | "settings" | "priorities"));
+        fields.extend((can_change && self.are_actions_live()).then_some("changes"));
         Some(fields)
     }
 

@@ -43,6 +43,7 @@ pub use command::{Applied, Command, GestureId, History, Lesson, Open, Playback, 
 pub use compute::{SessionLoader, WallClock};
 pub use displayed_run::{DisplayedRun, Side};
 pub use edit::{Edit, FaultEdit, ManualEdit, MessageAction, SetupEdit, TextEdit, VotesEdit};
+pub use live::TimingEdit;
 pub use narration::register_narration;
 pub use narrator::{GoalProgress, NarrationView, QuestionResponse};
 pub use original::WhatChanged;
@@ -391,7 +392,7 @@ impl Session {
                 _ if self.is_replaying_time_bar() => self.advance_replay(wall_ms),
                 _ if self.is_live() => self.play_live(wall_ms),
                 (Some(proof), _) => self.advance_to_goal(wall_ms, proof),
-                (None, Speed::Auto) => self.tick_narration(wall_ms),
+                (None, Speed::Auto | Speed::Times(_)) => self.tick_narration(wall_ms),
                 (None, Speed::Ratio(ratio)) => {
                     let at = self.playback.advance(wall_ms, ratio);
                     self.move_playhead(RunPosition::Time(at.min(self.computed_until())));

@@ -15,6 +15,8 @@ pub enum Speed {
     Auto,
     /// A fixed ratio: 0.05 plays 50 ms per second.
     Ratio(f64),
+    /// A multiple of a live run's [normal speed](super::Session::normal_live_ratio), which follows its timeouts.
+    Times(f64),
 }
 
 impl Speed {
@@ -22,8 +24,18 @@ impl Speed {
     pub const LEAST: f64 = 0.001;
     /// The fastest playback speed, as a ratio of simulated time to wall-clock time.
     pub const MOST: f64 = 10.0;
-    /// The default ratio for a live run, which has no narrator to choose the speed.
-    pub const LIVE_RATIO: f64 = 0.07;
+    /// The normal ratio for a live run with short timeouts. A live run has no narrator to choose the speed.
+    pub(super) const LIVE_RATIO: f64 = 0.07;
+
+    /// Returns the ratio of simulated time to wall-clock time, if `Auto` means `normal`.
+    #[must_use]
+    pub fn ratio(self, normal: f64) -> f64 {
+        match self {
+            Self::Auto => normal,
+            Self::Ratio(ratio) => ratio,
+            Self::Times(factor) => (factor * normal).clamp(Self::LEAST, Self::MOST),
+        }
+    }
 }
 
 /// Whether the run is playing, how fast, and the exact position between two events.
@@ -66,9 +78,9 @@ impl PlaybackState {
     /// Sets the speed, within its limits; NaN is ignored.
     pub(super) fn set_speed(&mut self, speed: Speed) {
         match speed {
-            Speed::Ratio(ratio) if ratio.is_nan() => {}
+            Speed::Ratio(ratio) | Speed::Times(ratio) if ratio.is_nan() => {}
             Speed::Ratio(ratio) => self.speed = Speed::Ratio(ratio.clamp(Speed::LEAST, Speed::MOST)),
-            Speed::Auto => self.speed = Speed::Auto,
+            Speed::Auto | Speed::Times(_) => self.speed = speed,
         }
     }
 

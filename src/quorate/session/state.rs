@@ -139,11 +139,11 @@ impl Session {
     fn open_state_editor(&mut self) -> Result<Applied, Rejected> {
         let captured = (!self.scenario.has_starting_state()).then(|| self.logs_at_playhead());
         let (may_heal, may_drop) = (self.may_edit("faults"), self.may_edit("by_hand"));
-        let mut changes = self.scenario.changes.clone();
-        changes.retain(|change| self.is_locked_change(change));
+        let mut kept = Scenario::clone(&self.scenario);
+        self.remove_changes_after(&mut kept, None);
         self.edit_state(|scenario| {
             scenario.remove_actions(may_heal, may_drop);
-            scenario.changes = changes;
+            (scenario.changes, scenario.settings_changes) = (kept.changes, kept.settings_changes);
             if let Some(logs) = captured {
                 scenario.logs = logs;
             }

@@ -165,6 +165,9 @@ impl TopologyEdit {
             Self::Priority(node, priority) => {
                 after.priorities.resize(after.weights.len().max(node.index() + 1), DEFAULT_PRIORITY);
                 after.priorities[node.index()] = PRIORITY_MAX.min(*priority);
+                // This edit is for the whole run.
+                after.settings_changes.iter_mut().for_each(|change| change.priorities = None);
+                after.settings_changes.retain(|change| !change.is_empty());
             }
             Self::Leader(node) => after.leader = *node,
             Self::Twin(node) => after.twins.extend(before.can_get_twin(*node).then_some(node)),

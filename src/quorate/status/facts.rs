@@ -19,7 +19,8 @@ const CONSECUTIVE_FAILURES_MIN: usize = 2;
 /// The number 0.01 in the fixed-point format of averaging nodes.
 const HUNDREDTH: f64 = (crate::model::Mass::UNIT / 100) as f64;
 
-/// How long elections must have gone on before a slow or lossy network is blamed. A few also fail by chance.
+/// How long elections must have gone on before a slow or lossy network is blamed, if the timeouts are short. A
+/// few also fail by chance.
 const LEADERLESS_TIME_MIN: Span = Span::ms(600);
 
 const fn is_network_condition(fault: &Impairment) -> bool {
@@ -128,7 +129,8 @@ impl StatusContext<'_> {
     /// Returns whether the nodes have been trying to elect a leader over slow or lossy links for a while, without a
     /// successful write or another fault in between.
     fn has_network_failed_for_long(&self) -> bool {
-        let Some(since) = self.frame.at.0.checked_sub(LEADERLESS_TIME_MIN.0).map(Time) else { return false };
+        let long = LEADERLESS_TIME_MIN.0.max(2 * self.scenario.main_timeout_at(self.frame.at).0);
+        let Some(since) = self.frame.at.0.checked_sub(long).map(Time) else { return false };
         let others = self.past_faults().filter(|fault| !is_network_condition(fault));
         let faults = others.flat_map(|fault| [Some(fault.from), fault.until]);
         let events = faults.chain(self.summary.requests.iter().map(RequestSummary::succeeded_at)).flatten();

@@ -15,6 +15,7 @@ mod facts;
 mod figures;
 pub(crate) mod steps;
 mod suggestion;
+mod timing;
 mod tracker;
 mod wording;
 

@@ -33,6 +33,10 @@ pub enum Suggestion {
     /// Remove the change of weights with this index, which the cluster cannot complete. This rewinds time, so it is
     /// not a repair.
     UndoChange(usize),
+    /// Return to the timing at the start of the run.
+    ResetTiming,
+    /// Give these nodes the highest priority.
+    Prefer(NodeSet),
     /// Propose another value through a node.
     Propose(NodeId),
     /// Start again from time zero.
@@ -74,14 +78,13 @@ impl StatusContext<'_> {
                 facts.faults.iter().rev().find_map(|fault| suggest_repair(*fault, lost_sites.clone()))
             }),
             self.blocking_change(facts).map(Suggestion::UndoChange),
+            self.suggest_timing_reset(),
             (is_averaged && !is_over).then_some(Suggestion::StartAgain),
         ];
-        urgent
-            .into_iter()
-            .flatten()
-            .chain(self.experiments(facts).filter(|_| !is_over))
-            .take(SUGGESTIONS_MAX)
-            .collect()
+        let mut experiments = self.experiments(facts);
+        let experiments =
+            experiments.next().into_iter().chain(self.suggest_priority(facts)).chain(experiments);
+        urgent.into_iter().flatten().chain(experiments.filter(|_| !is_over)).take(SUGGESTIONS_MAX).collect()
     }
 
     /// Returns the index of the change of weights that cannot complete because there is no quorum.

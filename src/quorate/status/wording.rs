@@ -72,6 +72,7 @@ impl StatusContext<'_> {
     pub(super) fn headline_and_detail(&self, facts: &StatusFacts) -> [LocalizedText; 2] {
         let is_fault_free = self.past_faults().next().is_none()
             && self.current_change().is_none()
+            && self.scenario.settings_changes.first().is_none_or(|change| change.at > self.frame.at)
             && facts.violation.is_none()
             && !facts.state.is_blocked();
         // An earlier violation matters more than anything that works now.
@@ -239,7 +240,11 @@ impl StatusContext<'_> {
         }));
         clauses.extend(self.describe_losing_proposal(facts, lang).filter(|_| facts.violation.is_none()));
         clauses.extend(facts.new_round_blocker.map(|lack| outage::cause(lack, lang)));
-        clauses.into_iter().map(|clause| sentence(clause, lang)).collect()
+        clauses
+            .into_iter()
+            .map(|clause| sentence(clause, lang))
+            .chain(self.describe_timing(facts, lang))
+            .collect()
     }
 
     /// Says why a change of weights cannot complete, and what undoing it means. This fills the status box.

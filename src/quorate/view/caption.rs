@@ -5,9 +5,10 @@ use crate::model::{
     Arg, Lang, MissedDeadline, NodeId, NodeSet, NoticeLevel, Packed as _, Spec, Violation, said,
 };
 use crate::quorum::Rule;
-use crate::sim::{FaultKind, Frame, Record, RecordDetail, RecordKind, SimulatedRun, Trace};
+use crate::sim::{ChangeKind, FaultKind, Frame, Record, RecordDetail, RecordKind, SimulatedRun, Trace};
 use crate::verdict::RunSummary;
 use crate::wording::fault;
+use crate::wording::timing::describe_settings_change;
 
 /// The kind of a caption, which determines its style.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Default)]
@@ -392,10 +393,14 @@ pub fn record_caption(record: &Record, run: &dyn SimulatedRun, lang: Lang) -> Ca
         | RecordDetail::Pause
         | RecordDetail::Resume
         | RecordDetail::Fault { .. } => fault::announce(record, run, lang).unwrap_or_default(),
-        RecordDetail::Change { which, by_log } => {
+        RecordDetail::Change { which, kind: ChangeKind::Settings } => {
+            let change = describe_settings_change(&run.plan().settings_changes[which], run.spec(), lang);
+            said!(lang, "An operator changes every node’s configuration: {change}.", change)
+        }
+        RecordDetail::Change { which, kind } => {
             let Some(change) = run.plan().changes.get(which) else { return Caption::default() };
             let weights = names::weights(&change.rule);
-            if by_log {
+            if kind == ChangeKind::IgnoredRule {
                 said!(
                     lang,
                     "An operator sets the weights to {weights} in every configuration file. Nodes with a \

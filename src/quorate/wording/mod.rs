@@ -20,6 +20,7 @@ pub mod outage;
 mod outcome;
 mod phrases;
 mod table;
+pub mod timing;
 pub mod verdict;
 pub(crate) mod votes;
 
@@ -27,6 +28,6 @@ pub use comparison::TradeOff;
 pub(crate) use comparison::{SAME_OUTCOME, describe_difference};
 pub(crate) use outcome::lost_writes;
 pub use outcome::request;
-pub use phrases::first_sentence;
-pub(crate) use phrases::{as_clause, duration, join_clauses, listed, listed_with_and, ms, sentence, values};
+pub(crate) use phrases::{as_clause, duration, join_clauses, listed, ms, sentence, values};
+pub use phrases::{first_sentence, listed_with_and};
 pub use table::ChangeRow;

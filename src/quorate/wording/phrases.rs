@@ -55,7 +55,8 @@ pub(crate) fn listed(nodes: NodeSet, lang: Lang) -> String {
 }
 
 /// Lists nodes within a sentence: `S1, S2 and S3`. A list that is truncated has no “and”.
-pub(crate) fn listed_with_and(nodes: NodeSet, lang: Lang) -> String {
+#[must_use]
+pub fn listed_with_and(nodes: NodeSet, lang: Lang) -> String {
     if nodes.len() > LISTED_MAX {
         return listed(nodes, lang);
     }

@@ -57,11 +57,11 @@ impl Scenario {
         self.warnings().into_iter().chain(self.describe_event_after_end()).map(doubt)
     }
 
-    /// Names a fault or a change of weights that never happens, or a claim about a time that is never simulated.
+    /// Names a fault or a change that never happens, or a claim about a time that is never simulated.
     fn describe_event_after_end(&self) -> Option<LocalizedText> {
         let end = Time(self.duration.0);
         let fault = self.faults.iter().position(|fault| fault.enabled && fault.from > end);
-        let change = self.changes.iter().position(|change| change.at > end);
+        let change = self.plan().change_times().position(|at| at > end);
         let claim = self.claims.iter().position(|claim| claim.from > end);
         let late = [("faults", fault), ("changes", change), ("claims", claim)];
         let (field, index) = late.into_iter().find_map(|(field, index)| Some((field, index?)))?;

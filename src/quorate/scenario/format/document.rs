@@ -5,6 +5,7 @@
 //! number, list length and name is validated, and unknown fields are rejected.
 
 use super::byzantine::{ByzantineNodesForm, LIES_FORM};
+use super::changes::ChangesForm;
 use super::client::ClientForm;
 use super::conditions::{CLOCKS_FORM, NetworkForm, is_skewed};
 use super::distribution::DistributionForm;
@@ -23,7 +24,7 @@ use super::sites::{
 };
 use super::state::{LogsForm, NODE_STATES_FORM};
 use super::vocabulary::TerminologyForm;
-use super::votes::{ChangesForm, EqualWeightsForm, ThresholdsForm, WEIGHTS_FORM, has_single_replica};
+use super::votes::{EqualWeightsForm, ThresholdsForm, WEIGHTS_FORM, has_single_replica};
 use crate::catalogue::{self, Entry, PROTOCOLS};
 use crate::machines::MachineKind;
 use crate::model::late::{FunctionTable, LazyTable};
@@ -141,8 +142,8 @@ document! {
     "clients" [GOAL_EDITABLE USED_BY_EXEC USED_BY_EXPLORER]: ListForm(LazyForm(ClientForm, |late| late.read_client), 0, CLIENTS_MAX), by named_clients and set_named_clients;
     /// The faults.
     "faults" [GOAL_EDITABLE USED_BY_EXEC USED_BY_EXPLORER]: FAULTS_FORM => faults;
-    /// Changes of weights and thresholds during the run.
-    "changes" [PER_PROTOCOL RARE]: ChangesForm => changes;
+    /// Changes of weights, thresholds, timing and priorities during the run.
+    "changes" [PER_PROTOCOL RARE]: ChangesForm, by all_changes and set_all_changes;
     /// Manual actions on individual messages and nodes.
     "by_hand" [GOAL_EDITABLE PER_PROTOCOL USED_BY_EXPLORER]: ListForm(ManualActionForm, 0, MANUAL_ACTIONS_MAX) => manual_actions;
     /// Claims about the run, which are checked by tests.

@@ -4,7 +4,8 @@
 mod declare;
 
 mod byzantine;
-pub(super) mod client;
+pub(super) mod changes;
+mod client;
 pub(super) mod comments;
 pub(super) mod conditions;
 pub(super) mod distribution;

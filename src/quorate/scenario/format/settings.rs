@@ -37,6 +37,36 @@ forms! {
         };
     }
 
+    /// New values for the settings that can change during a run, by name.
+    pub(super) struct LiveSettingsForm: Vec<(&'static str, SettingValue)> {
+        read(place, run) => {
+            let fields = place.read_fields(&Vec::from_iter(run.entry.live_settings().map(|setting| setting.id)))?;
+            let given = run.entry.live_settings().filter(|setting| fields.has(setting.id));
+            given.map(|setting| {
+                let (value, own) = (SettingValueForm(&setting.kind).read_field(&fields, setting.id, run)?, fields.required(setting.id));
+                match value.durations().and_then(|range| run.ms_that_resemble_seconds(setting.id, range.least)) {
+                    Some(number) if own.as_number().is_some() => Err(own.error(words!("a time with a unit, such as \"{number}s\" or \"{number}ms\"", number))),
+                    Some(_) | None => Ok((setting.id, value)),
+                }
+            }).collect()
+        };
+        write(values, run) => {
+            let mut out = OrderedJsonObject::default();
+            for setting in run.entry.live_settings() {
+                let Some((id, value)) = values.iter().find(|(id, _)| *id == setting.id) else { continue };
+                match value.durations().and_then(|range| run.ms_that_resemble_seconds(id, range.least)) {
+                    Some(ms) => out.put(setting.id, format!("{ms}ms")),
+                    None => SettingValueForm(&setting.kind).write_field(&mut out, setting.id, value, run),
+                }
+            }
+            out.into()
+        };
+        schema(run) => {
+            let all = run.entry.live_settings().map(|setting| (setting.id, setting.help.en, SettingValueForm(&setting.kind).schema(run)));
+            schema::protocol_specific("object", schema::object(all, false))
+        };
+    }
+
     /// The settings that single writes have for themselves, by the value written: `{"b": {"wait": 1}}`.
     pub(in crate::scenario) struct PerWriteSettingsForm: Settings {
         read(place, run) => {

@@ -1,58 +1,18 @@
-//! The JSON format of weights and thresholds, and of changes to them during a run.
+//! The JSON format of weights and thresholds.
 
 use super::form::*;
-use crate::model::{COPIES, NODES_MAX, SettingValue, Time};
+use crate::model::{COPIES, NODES_MAX, SettingValue};
+use crate::quorum::WEIGHT_MAX;
 use crate::quorum::spec::THRESHOLD_MAX;
-use crate::quorum::{Rule, WEIGHT_MAX};
-use crate::scenario::{CHANGES_MAX, NODES_MIN};
-use crate::sim::{PlannedReconfiguration, ReconfigurationMethod};
+use crate::scenario::NODES_MIN;
 
 /// The JSON format of the node weights for a cluster of any size.
 pub(in crate::scenario) const WEIGHTS_FORM: ListForm<IntegerForm<u8>> =
     ListForm(IntegerForm(0, WEIGHT_MAX), NODES_MIN, NODES_MAX);
 const NODE_COUNT_FORM: IntegerForm<u32> = IntegerForm(NODES_MIN as u32, NODES_MAX as u32);
-const CHANGE_LIST_FORM: ListForm<ReconfigurationForm> = ListForm(ReconfigurationForm, 0, CHANGES_MAX);
 const THRESHOLD_FORM: IntegerForm<u32> = IntegerForm(1, THRESHOLD_MAX);
 
-/// A change as it appears in a document, which may omit its method.
-struct WrittenChange {
-    at: Time,
-    by: Option<ReconfigurationMethod>,
-    rule: Rule,
-}
-
-object! {
-    /// A change of weights and thresholds.
-    struct ReconfigurationForm: WrittenChange as "change", |fields, run|
-    [WrittenChange { at, by, rule }] => {
-        /// The time of the change.
-        at: TIME_FORM;
-        /// How the change is applied: by the protocol through its log, or manually in all configuration files
-        /// at the same time. Defaults to the log if the protocol can change weights through it.
-        by: ChoiceForm([("log", ReconfigurationMethod::Log), ("hand", ReconfigurationMethod::Hand)]).optional();
-        /// The new weight of each node.
-        weights: ReplacementWeightsForm, get rule.weights().to_vec();
-        /// The new quorum threshold for each phase. Defaults to the standard threshold for the new weights.
-        thresholds(weights: Vec<u8>): ThresholdsForm(run.spec().default_thresholds(&weights)).or_dynamic_default(run.spec().default_thresholds(&weights)),
-            get rule.thresholds();
-
-        let rule = Rule::new(&weights, &thresholds);
-    }
-}
-
 forms! {
-    /// A list of changes.
-    pub(in crate::scenario) struct ChangesForm: Vec<PlannedReconfiguration> {
-        read(place, run) => {
-            let planned = |WrittenChange { at, by, rule }| PlannedReconfiguration { at, by: by.unwrap_or(run.reconfiguration_method()), rule };
-            Ok(CHANGE_LIST_FORM.read(place, run)?.into_iter().map(planned).collect())
-        };
-        write(changes, run) => Json::list(changes.iter().enumerate().map(|(index, change)| {
-            ReconfigurationForm.write(&WrittenChange { at: change.at, by: run.written_method(index), rule: change.rule.clone() }, run)
-        }));
-        schema(run) => CHANGE_LIST_FORM.schema(run);
-    }
-
     /// Weights of 1, given by their number.
     pub(in crate::scenario) struct EqualWeightsForm: Vec<u8> {
         read(place, run) => Ok(vec![1; NODE_COUNT_FORM.read(place, run)? as usize]);

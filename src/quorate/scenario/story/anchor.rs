@@ -121,7 +121,7 @@ impl Anchor {
                 let index = number.checked_sub(1)?;
                 let op = Op::Reweigh { to: index };
                 let mut begins = |_, record: &Record| {
-                    matches!(record.detail(), RecordDetail::Change { which, .. } if which == usize::from(index))
+                    matches!(record.detail(), RecordDetail::Change { which, kind } if which == usize::from(index) && kind != crate::sim::ChangeKind::Settings)
                         || matches!(record.detail(), RecordDetail::Call { command, .. } if command.op == op)
                 };
                 let place = trace.first(
@@ -224,7 +224,7 @@ variants! {
         after: TIME_FORM.or(Time(0));
     }
     [Anchor::WeightChange(change)] => {
-        /// Shows the step when this entry of `changes`, counted from 1, has taken effect.
+        /// Shows the step when this change of weights, counted from 1 in `changes`, has taken effect.
         change: IntegerForm(1, CHANGES_MAX as u8);
     }
 }

@@ -18,7 +18,7 @@ pub use setup::SetupEdit;
 pub use text::TextEdit;
 
 use super::perform::EDITORS;
-use super::{Applied, GestureId, Rejected, Session, StateEdit, TopologyEdit};
+use super::{Applied, GestureId, Rejected, Session, StateEdit, TimingEdit, TopologyEdit};
 use crate::model::{NodeId, NodeSet};
 use crate::scenario::{NetworkCondition, Parameter};
 
@@ -32,6 +32,8 @@ pub enum Edit {
     Adjust(Parameter, i64),
     /// Changes several weights or thresholds at once.
     Votes(VotesEdit),
+    /// Changes the timing or the priorities from the playhead on.
+    Timing(TimingEdit),
     /// Sets a condition of all links from the playhead on.
     Condition(NetworkCondition, u64),
     /// Adds, changes or removes a fault.
@@ -82,6 +84,7 @@ impl Session {
             Edit::Votes(VotesEdit::Raise(nodes, weight)) => self.raise_weights(nodes, weight),
             Edit::Votes(VotesEdit::Withdraw(index)) => self.withdraw_change(index),
             Edit::Votes(VotesEdit::ApplyFromStart) => self.apply_votes_from_start(),
+            Edit::Timing(edit) => self.edit_timing(edit, gesture),
             Edit::Condition(condition, value) => self.set_network_condition(condition, value, gesture),
             Edit::Fault(edit) => self.edit_fault(&edit, gesture),
             Edit::Faults(edits) => self.edit_faults_at_playhead(&edits),

@@ -46,6 +46,8 @@ pub enum SetupEdit {
     AddChange(PlannedReconfiguration),
     /// Replaces the weight change at this index.
     SetChange(usize, PlannedReconfiguration),
+    /// Removes the change of timing or priorities at this index.
+    RemoveSettingsChange(usize),
     /// Removes the weight change at this index.
     RemoveChange(usize),
     /// Sets whether timers fire only when triggered manually.
@@ -117,6 +119,9 @@ impl SetupEdit {
             Self::SetChange(index, change) => {
                 let change = bounds::clamp_weight_change(change, &scenario.weights, scenario.spec());
                 scenario.changes.get_mut(*index).is_some_and(|slot| set_and_report_change(slot, change))
+            }
+            Self::RemoveSettingsChange(index) => {
+                remove_and_report_change(&mut scenario.settings_changes, *index)
             }
             Self::RemoveChange(index) => remove_and_report_change(&mut scenario.changes, *index),
             Self::TimersByHand(on) => set_and_report_change(&mut scenario.timers_by_hand, *on),
@@ -224,7 +229,5 @@ fn set_setting(scenario: &mut Scenario, id: &str, value: SettingValue) -> bool {
         }
         _ => return false,
     };
-    let differs = scenario.settings.get(id) != Some(value);
-    scenario.settings.set(id, value);
-    differs
+    scenario.set_setting(id, value)
 }

@@ -11,8 +11,8 @@ use std::rc::Rc;
 
 /// Actions that are this close together count as simultaneous. That includes all actions during a pause.
 const SIMULTANEOUS: Span = Span::ms(1);
-/// How far back one gesture may amend its change of weights. At normal speed, this plays for three seconds.
-const AMENDED_CHANGE_AGE_MAX: Span = Span::ms(200);
+/// How far back one gesture may amend its change. At normal speed, this plays for three seconds.
+pub(super) const AMENDED_CHANGE_AGE_MAX: Span = Span::ms(200);
 /// A slider's value is dropped from the run if it lasted for less than this, because the pointer was only passing.
 const SLIDER_VALUE_DURATION_MIN: Span = Span::ms(50);
 
@@ -131,7 +131,7 @@ impl Session {
 
     /// Returns how old the result of an edit can be if the next edit replaces it. Within one gesture that is `span`,
     /// lengthened for fast playback.
-    fn merging_time(&self, gesture: Option<GestureId>, span: Span) -> Span {
+    pub(super) fn merging_time(&self, gesture: Option<GestureId>, span: Span) -> Span {
         if gesture.is_none() || gesture != self.last_gesture_id || !self.playback.playing {
             return SIMULTANEOUS;
         }
@@ -140,7 +140,7 @@ impl Session {
 
     /// Puts the playhead back to `now`, because the action lies at the time of the amended change. If the run now has
     /// a violation before then, the playhead goes to that instead, so that it pauses.
-    fn seek_after_amendment(&mut self, now: Time) {
+    pub(super) fn seek_after_amendment(&mut self, now: Time) {
         let is_new = self.status().is_some_and(|status| status.facts.violation.is_none());
         let violated = self.run().violations().first().filter(|_| is_new).map(|violation| violation.at);
         self.seek(violated.map_or(now, |at| at.min(now)));

@@ -79,7 +79,7 @@ impl Session {
     fn remove_actions(&mut self) {
         let mut fresh = Scenario::clone(&self.scenario);
         fresh.remove_actions(self.may_edit("faults"), self.may_edit("by_hand"));
-        fresh.changes.retain(|change| self.is_locked_change(change));
+        self.remove_changes_after(&mut fresh, None);
         if fresh != *self.scenario {
             self.push_undo_entry();
             let is_opened = fresh.without_annotations() == self.opened_scenario.without_annotations();
@@ -132,7 +132,7 @@ impl Session {
             .for_each(|detour| detour.interrupted_at = detour.interrupted_at.min(now));
         let truncated = apply_and_reconcile(&edited, Some(self.focused_side), false, |scenario| {
             let (faults, actions) = (scenario.faults.clone(), scenario.manual_actions.clone());
-            scenario.changes.retain(|change| change.at <= now || self.is_locked_change(change));
+            self.remove_changes_after(scenario, Some(now));
             scenario.remove_actions_after(now);
             scenario.manual_actions.retain(|action| !self.targets_unsent_message(action));
             // An embed's author may have locked the faults or the manual actions.

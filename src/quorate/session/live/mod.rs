@@ -12,12 +12,14 @@
 mod controls;
 mod edits;
 mod present;
+mod timing;
 
 pub(super) use present::InterruptedLesson;
+pub use timing::TimingEdit;
 
 use super::compute::INITIAL_SLICES_MAX;
 use super::playback::clamp_tick_ms;
-use super::{DisplayedRun, Selection, Session, Side, Speed};
+use super::{DisplayedRun, Selection, Session, Side};
 use crate::model::{NoticeLevel, Span, Time};
 use crate::scenario::{DURATION_MAX, DURATION_MIN, FAULTS_MAX, MANUAL_ACTIONS_MAX, Scenario, TOLD_MAX};
 use crate::sim::{Progress, RunPosition};
@@ -265,11 +267,12 @@ impl Session {
 
     /// Advances a playing live run by `wall_ms` of wall-clock time.
     pub(super) fn play_live(&mut self, wall_ms: f64) {
-        let ratio = if let Speed::Ratio(ratio) = self.playback.speed { ratio } else { Speed::LIVE_RATIO };
+        let normal = self.normal_live_ratio();
+        let ratio = self.playback.speed.ratio(normal);
         self.update_status();
         let is_stopped = self.computing().is_some() || !self.playback.playing;
         let Some(live) = &mut self.live else { return };
-        live.status_displayed_ms += clamp_tick_ms(wall_ms) * (ratio / Speed::LIVE_RATIO).max(1.0);
+        live.status_displayed_ms += clamp_tick_ms(wall_ms) * (ratio / normal).max(1.0);
         let unread = live
             .status_tracker
             .status()

@@ -140,7 +140,7 @@ impl Session {
         let (run, plan) = (self.run(), self.run().plan());
         let faults = run.faults().iter().flat_map(|fault| [Some(fault.from), fault.until]);
         let actions = faults.chain(plan.manual_actions.iter().map(|action| action.at())).flatten();
-        let actions = actions.chain(plan.changes.iter().map(|change| change.at));
+        let actions = actions.chain(plan.change_times());
         let acted = actions.filter(|at| *at <= summary.end).max().unwrap_or_default();
         let outage = summary.outages.iter().filter(|own| !own.is_placeholder()).max_by_key(|own| own.until);
         let writes = summary.requests.iter().filter_map(|one| {

@@ -4,7 +4,7 @@ use super::super::{HUES, names};
 use super::DETAILED_NODES_MAX;
 use super::wording::{FormattedChip, SceneFormatter};
 use crate::model::picture::{Card, Chip, Layout, LogDisplay, NodeShape};
-use crate::model::{ArgKind, DEFAULT_PRIORITY, Lang, NodeId, RoleSpec, Text, said};
+use crate::model::{ArgKind, DEFAULT_PRIORITY, Lang, NodeId, RoleSpec, Text, Time, said};
 use crate::sim::{Frame, Health, NodeFrame, Plan, RecordFilter, RecordKind, SimulatedRun};
 
 /// The maximum number of stored values shown on a node's card (its state box in the diagram) if the protocol does
@@ -84,7 +84,7 @@ pub(super) fn build_nodes(words: &SceneFormatter, frame: &Frame, is_narrated: bo
         let steps = group.map_or(&[][..], |group| group.steps);
         let step = steps.iter().position(|roles| role.is_some_and(|role| roles.contains(&role.id)));
         let stands_out = rank > 0 || node.health != Health::Up;
-        let duty = node_config_label(words, node);
+        let duty = node_config_label(words, node, frame.at);
         let card_rows = if frame.nodes.len() <= DETAILED_NODES_MAX {
             format_card_rows(words, node.id)
         } else {
@@ -154,10 +154,15 @@ pub fn node_details(layout: &Layout, run: &dyn SimulatedRun, node: NodeId, lang:
 }
 
 /// Shows a server's epoch in place of its config label, which joins the role. Vote dots already show small weights.
-pub(super) fn move_epoch_into_circle(words: &SceneFormatter, node: &NodeFrame, actor: &mut SceneNode) {
+pub(super) fn move_epoch_into_circle(
+    words: &SceneFormatter,
+    node: &NodeFrame,
+    at: Time,
+    actor: &mut SceneNode,
+) {
     // Where replicas are promoted from outside, their epochs decide nothing.
     actor.epoch = words.any_epoch_label(node.epoch).filter(|_| !words.layout.has_external_promotion);
-    let is_needed = !actor.has_vote_dots || node_config_label(words, node).is_some();
+    let is_needed = !actor.has_vote_dots || node_config_label(words, node, at).is_some();
     if let Some(label) = actor.config_label.as_ref().filter(|_| is_needed && actor.epoch.is_some()) {
         actor.role = Some(actor.role.as_ref().map_or(label.clone(), |role| format!("{role} · {label}")));
     }
@@ -211,10 +216,10 @@ pub(super) fn rival_hue(words: &SceneFormatter, frame: &Frame, node: &NodeFrame)
 }
 
 /// Returns a label for a twin, a Byzantine node, an arbiter or a node with a custom priority.
-fn node_config_label(words: &SceneFormatter, node: &NodeFrame) -> Option<String> {
+fn node_config_label(words: &SceneFormatter, node: &NodeFrame, at: Time) -> Option<String> {
     let (rule, lang) = (&words.run.plan().rule, words.lang);
     let topology = &words.run.plan().topology;
-    let duty = match topology.priority(node.id) {
+    let duty = match words.run.plan().priority_at(node.id, at) {
         _ if rule.identity(node.id) != node.id => said!(lang, "twin"),
         _ if rule.liars().contains(node.id) => said!(lang, "Byzantine"),
         _ if topology.arbiters.contains(node.id) => said!(lang, "arbiter"),

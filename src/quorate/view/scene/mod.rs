@@ -222,7 +222,7 @@ impl Scene {
         }
         for group in self.groups.iter().filter(|own| own.group.body == NodeShape::Server) {
             for node in group.group.nodes.iter().map(|node| &frame.nodes[node.index()]) {
-                actors::move_epoch_into_circle(words, node, &mut self.nodes[node.id.index()]);
+                actors::move_epoch_into_circle(words, node, frame.at, &mut self.nodes[node.id.index()]);
             }
         }
     }

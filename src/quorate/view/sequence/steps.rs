@@ -451,8 +451,13 @@ impl<'a> SequenceBuilder<'a> {
                     None => self.push_divider(place, Divider::Fault, text),
                 }
             }
-        } else if record.kind == RecordKind::Change {
-            self.push_divider(place, Divider::Fault, said!(lang, "the weights change"));
+        } else if let RecordDetail::Change { kind, .. } = record.detail() {
+            let text = if kind == crate::sim::ChangeKind::Settings {
+                text!("the settings change")
+            } else {
+                text!("the weights change")
+            };
+            self.push_divider(place, Divider::Fault, text.get(lang).to_owned());
         } else if matches!(
             record.kind,
             RecordKind::Crash | RecordKind::Pause | RecordKind::Boot | RecordKind::Resume

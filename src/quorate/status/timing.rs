@@ -1,0 +1,70 @@
+//! What the timing and the priorities mean for who leads.
+
+use super::{ServiceState, StatusContext, StatusFacts, Suggestion};
+use crate::model::{Lang, NodeId, NodeSet, Time, said};
+use crate::wording::listed_with_and;
+
+impl StatusContext<'_> {
+    /// Returns the sentences about the timing, and about a leader that has fewer votes than another node.
+    pub(super) fn describe_timing(&self, facts: &StatusFacts, lang: Lang) -> Vec<String> {
+        let (scenario, at) = (self.scenario, self.frame.at);
+        let has_changed =
+            scenario.settings_changes.iter().any(|change| change.at <= at && !change.values.is_empty());
+        let warnings = [
+            scenario.describe_slow_heartbeat(at),
+            has_changed.then(|| scenario.describe_lost_guarantee()).flatten(),
+        ];
+        let mut sentences =
+            Vec::from_iter(warnings.into_iter().flatten().map(|text| text.get(lang).to_owned()));
+        sentences.extend(
+            has_changed
+                .then(|| scenario.settings_warning_at(at))
+                .flatten()
+                .map(|note| note.sentence(lang).replace('`', "")),
+        );
+        sentences.extend(self.lighter_leader(facts).map(|(leader, heaviest, has_priority)| {
+            let nodes = listed_with_and(heaviest, lang);
+            match has_priority {
+                true => said!(lang, "{leader} has fewer votes than {nodes}, but a higher priority.", leader, nodes),
+                false => said!(lang, "{leader} leads with fewer votes than {nodes}, because weights count towards quorums and do not choose the leader.", leader, nodes),
+            }
+        }));
+        sentences
+    }
+
+    /// Suggests the timing of the start, if a change has made the heartbeat too slow.
+    pub(super) fn suggest_timing_reset(&self) -> Option<Suggestion> {
+        let is_slow = |at| self.scenario.describe_slow_heartbeat(at).is_some();
+        (is_slow(self.frame.at) && !is_slow(Time(0))).then_some(Suggestion::ResetTiming)
+    }
+
+    /// Suggests a priority for the heaviest nodes, if a lighter one leads.
+    pub(super) fn suggest_priority(&self, facts: &StatusFacts) -> Option<Suggestion> {
+        let (_, heaviest, has_priority) = self.lighter_leader(facts)?;
+        (!has_priority && self.scenario.entry.heeds.priorities).then_some(Suggestion::Prefer(heaviest))
+    }
+
+    /// Returns the leader, the heaviest nodes that it is in contact with if they outweigh it, and whether it has a higher
+    /// priority than they do. Returns `None` if one of them is about to take over because of its priority.
+    fn lighter_leader(&self, facts: &StatusFacts) -> Option<(NodeId, NodeSet, bool)> {
+        let is_settled = matches!(facts.state, ServiceState::Serving | ServiceState::Unconfirmed)
+            && facts.leaders.len() == 1
+            && self.summary.shards.len() == 1
+            && self.has_votes();
+        let leader = &self.frame.nodes[facts.leaders.iter().next().filter(|_| is_settled)?.index()];
+        let peers = self.running_nodes(|node| {
+            !leader.unreachable.contains(node.id)
+                && !node.unreachable.contains(leader.id)
+                && !self.scenario.arbiters.contains(node.id)
+        });
+        let most = peers
+            .iter()
+            .map(|node| self.frame.nodes[node.index()].weight)
+            .max()
+            .filter(|most| *most > leader.weight)?;
+        let heaviest = peers.and(self.running_nodes(|node| node.weight == most));
+        let priority = |node| self.run.plan().priority_at(node, self.frame.at);
+        let theirs = heaviest.iter().map(priority).max()?;
+        (theirs <= priority(leader.id)).then_some((leader.id, heaviest, theirs < priority(leader.id)))
+    }
+}
