@@ -56,6 +56,9 @@ crate::words::words! {
     CLOCKS_VECTOR: "Vector clocks";
     NEEDS_FEWER: "{phase}: decrease the threshold";
     NEEDS_MORE: "{phase}: increase the threshold";
+    PAUSE_BRIEFLY: "Pause for {time}";
+    PREFER: "Prefer as leader";
+    STOP_PREFERRING: "Stop preferring";
     PAUSE_NODE: "Pause node";
     RESUME: "Resume";
     ISOLATE: "Isolate";

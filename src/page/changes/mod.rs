@@ -21,9 +21,13 @@ const TABLE_ID: &str = "all-changes";
 /// a value that would change the outcome.
 pub(crate) fn describe_cause(host: &Host, lang: Lang) -> String {
     let Some(changed) = host.read(|session| session.what_changed().cloned()) else { return String::new() };
-    match changed.cause.sentence.get(lang) {
+    let cause = match changed.cause.sentence.get(lang) {
         "" if changed.comparison.is_same() => suggest_different_outcome(host, lang).unwrap_or_default(),
         sentence => sentence.to_owned(),
+    };
+    match host.read(|session| session.focused().scenario().describe_any_slow_heartbeat()) {
+        Some(heartbeat) => [heartbeat.get(lang), &cause].join(lang.marks().space).trim_end().to_owned(),
+        None => cause,
     }
 }
 

@@ -1,4 +1,4 @@
-//! What a live run shows below its weights: the crashes that it survives, the sliders for the network, and the
+//! What a live run shows below its weights: the crashes that it survives, the timing, the sliders for the network, and the
 //! link to a what-if. This module is loaded lazily.
 
 use crate::controls::{Slider, SliderScale};
@@ -45,7 +45,7 @@ fn render_spare_crashes(status: &LiveStatus, lang: Lang) -> Html {
     html! { <div class={tone}><dt>{ text!("Still survives").get(lang) }</dt><dd><b>{ value }</b>{ " " }<small>{ earlier }</small></dd></div> }
 }
 
-pub(crate) fn render_conditions(PanelProps { host, lang, .. }: &PanelProps) -> Html {
+pub(crate) fn render_conditions(props @ PanelProps { host, lang, .. }: &PanelProps) -> Html {
     let lang = *lang;
     let figures = host.read(|session| {
         let status = session.status().filter(|_| !session.scenario().clients.is_empty())?;
@@ -82,8 +82,9 @@ pub(crate) fn render_conditions(PanelProps { host, lang, .. }: &PanelProps) -> H
     html! {
         <>
             <dl class="live-figures">{ figures }</dl>
-            <div class="live-network">{ for SLIDERS.into_iter().filter(|_| has_sliders).map(slider) }</div>
             <div class="live-what-if">{ what_if }</div>
+            <super::timing::TimingSection ..props.clone() />
+            <div class="live-network">{ for SLIDERS.into_iter().filter(|_| has_sliders).map(slider) }</div>
         </>
     }
 }

@@ -144,10 +144,12 @@ pub(crate) fn render_cluster_pickers(host: &Host, lang: Lang) -> Option<Html> {
 
 /// Returns the index of the preset closest to the current speed, which keys and the Details view can set to other values.
 fn speed_index(host: &Host) -> usize {
-    let factor = match host.read(|session| (session.is_live(), session.playback().speed)) {
-        (false, _) => 1.0 / host.reading_time_factor(),
-        (true, Speed::Ratio(ratio)) => ratio / Speed::LIVE_RATIO,
-        (true, Speed::Auto) => 1.0,
+    let factor = match host
+        .read(|session| (session.is_live().then(|| session.normal_live_ratio()), session.playback().speed))
+    {
+        (None, _) => 1.0 / host.reading_time_factor(),
+        (Some(_), Speed::Times(factor)) => factor,
+        (Some(normal), speed) => speed.ratio(normal) / normal,
     };
     SPEEDS.windows(2).take_while(|pair| pair[0].0 * pair[1].0 < factor * factor).count()
 }
@@ -161,7 +163,7 @@ pub(crate) fn render_playback_controls(host: &Host, lang: Lang) -> Html {
     let on_pick = {
         let host = host.clone();
         move |index: usize| match is_live {
-            true => host.perform(Playback::SetSpeed(Speed::Ratio(Speed::LIVE_RATIO * SPEEDS[index].0))),
+            true => host.perform(Playback::SetSpeed(Speed::Times(SPEEDS[index].0))),
             false => host.set_reading_time_factor(1.0 / SPEEDS[index].0),
         }
     };

@@ -8,6 +8,7 @@ mod controls;
 mod panel;
 mod presenter;
 mod suggestions;
+mod timing;
 
 pub(crate) use conditions::render_conditions;
 pub(crate) use controls::{

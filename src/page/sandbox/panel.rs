@@ -49,14 +49,14 @@ impl StatusPanelContents {
     }
 }
 
-/// Whether the user has rewound to before a fault, a repair, a change of weights or a manual action.
+/// Whether the user has rewound to before a fault, a repair, a planned change or a manual action.
 fn is_replaying(session: &Session) -> bool {
     let plan = session.run().plan();
     let faults = session.run().faults().iter().flat_map(|fault| [Some(fault.from), fault.until]);
     faults
         .chain(plan.manual_actions.iter().map(|action| action.at()))
         .flatten()
-        .chain(plan.changes.iter().map(|change| change.at))
+        .chain(plan.change_times())
         .any(|at| session.playhead_target() < at && at <= session.seekable_end())
 }
 

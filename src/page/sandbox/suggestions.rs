@@ -5,7 +5,7 @@ use crate::host::Host;
 use crate::words::START_AGAIN;
 use quorate::catalogue::Problem;
 use quorate::model::{Key, Lang, NodeSet};
-use quorate::session::{Command, Edit, FaultEdit, ManualEdit, Sandbox, Session, VotesEdit};
+use quorate::session::{Command, Edit, FaultEdit, ManualEdit, Sandbox, Session, TimingEdit, VotesEdit};
 use quorate::sim::Health;
 use quorate::status::Suggestion;
 use yew::prelude::*;
@@ -26,6 +26,8 @@ fn to_command(suggestion: Suggestion, host: &Host, session: &Session) -> Command
         Suggestion::Propose(node) => ManualEdit::Write(node, Key(0), None).into(),
         Suggestion::UndoChange(index) => VotesEdit::Withdraw(index).into(),
         Suggestion::AddVotes(nodes, weight) => VotesEdit::Raise(nodes, weight).into(),
+        Suggestion::ResetTiming => Edit::Timing(TimingEdit::Reset).into(),
+        Suggestion::Prefer(nodes) => Edit::Timing(TimingEdit::Prefer(nodes, true)).into(),
         Suggestion::StartAgain if host.is_embedded() => Sandbox::RemoveActions.into(),
         Suggestion::StartAgain => Sandbox::StartAgain.into(),
     }
@@ -44,6 +46,8 @@ fn label(suggestion: Suggestion, session: &Session, lang: Lang) -> Option<String
         Suggestion::Promote(node, _) => ("by_hand", one(node), text!("Promote {node}")),
         Suggestion::Follow(node, _) => ("by_hand", one(node), text!("Repoint {node}")),
         Suggestion::Propose(_) => ("by_hand", none, text!("Propose another value")),
+        Suggestion::ResetTiming => ("settings", none, text!("Reset the timing")),
+        Suggestion::Prefer(nodes) => ("priorities", nodes, text!("Prefer {node} as leader")),
         Suggestion::AddVotes(..) if !session.are_votes_live() => return None,
         Suggestion::AddVotes(nodes, _) => ("weights", nodes, text!("Give {node} more votes")),
         Suggestion::UndoChange(index)
@@ -58,10 +62,9 @@ fn label(suggestion: Suggestion, session: &Session, lang: Lang) -> Option<String
         Suggestion::UndoChange(_) => ("changes", none, text!("Rewind and undo")),
         Suggestion::StartAgain => return Some(START_AGAIN.get(lang).to_owned()),
     };
-    let first = nodes.iter().next();
     let site =
         session.scenario().sites.iter().find(|site| nodes.len() > 1 && nodes.minus(site.nodes).is_empty());
-    let name = site.map(|site| site.name.clone()).or(first.map(|node| node.to_string())).unwrap_or_default();
+    let name = site.map_or_else(|| quorate::wording::listed_with_and(nodes, lang), |site| site.name.clone());
     session.may_edit(field).then(|| text.with(lang, &[("node", &name)]))
 }
 

@@ -10,6 +10,7 @@ use quorate::quorum::{Rule, WEIGHT_MAX};
 use quorate::scenario::CHANGES_MAX;
 use quorate::session::SetupEdit;
 use quorate::sim::{PlannedReconfiguration, ReconfigurationMethod};
+use quorate::wording::timing::describe_settings_change;
 use yew::prelude::*;
 
 #[component]
@@ -29,10 +30,21 @@ pub(super) fn RuleChangesSection(props: &SetupSectionProps) -> Html {
     };
     let full = count >= CHANGES_MAX;
     let change = |place| html! { <RuleChangeForm key={place} part={props.clone()} {place} {reconfigures} /> };
+    let settings_change = |(place, change): (usize, &quorate::sim::SettingsChange)| {
+        let text = describe_settings_change(change, scenario.spec(), lang);
+        html! {
+            <fieldset key={place} class="change">
+                <legend>{ words::format_time(change.at) }</legend>
+                <p>{ host.apply_names(&text) }</p>
+                <button class="text-button" type="button" onclick={host.perform_on_click(SetupEdit::RemoveSettingsChange(place).into())}>{ words::REMOVE_CHANGE.get(lang) }</button>
+            </fieldset>
+        }
+    };
     let body = html! {
         <div>
             <p class="hint">{ words::CHANGES_HELP.get(lang) }</p>
             <div>{ for (0..count).map(change) }</div>
+            <div>{ for scenario.settings_changes.iter().enumerate().map(settings_change) }</div>
             <div class="buttons">
                 <button class="btn small" type="button" disabled={full} onclick={add(ReconfigurationMethod::Hand)}>
                     { icon(Icon::Plus) }{ words::CHANGE_BY_HAND.get(lang) }
@@ -45,6 +57,7 @@ pub(super) fn RuleChangesSection(props: &SetupSectionProps) -> Html {
             </div>
         </div>
     };
+    let count = count + scenario.settings_changes.len();
     let extra = html! { <span class="count-pill">{ count.to_string() }</span> };
     render_collapsible(words::CHANGES.get(lang), count > 0, extra, body)
 }

@@ -5,7 +5,8 @@ use crate::canvas::words;
 use crate::host::{Host, TopologyGesture};
 use crate::words::{format_span, localize};
 use quorate::model::{FOLLOW_TIMER_NAME, Key, Lang, NodeId, NodeSet, PROMOTE_TIMER_NAME, Span, Text, Time};
-use quorate::session::{DisplayedRun, Edit, FaultEdit, ManualEdit, MessageAction, Session};
+use quorate::scenario::BRIEF_PAUSE;
+use quorate::session::{DisplayedRun, Edit, FaultEdit, ManualEdit, MessageAction, Session, TimingEdit};
 use quorate::sim::{Delay, Fault, FaultKind, Health, InFlightMessage, ManualAction, MessageName, NodeFrame};
 
 /// The additional delay of a link that is slowed down.
@@ -95,6 +96,16 @@ impl<'a> MenuBuilder<'a> {
                     self.add_manual_action(words::TIME_OUT, ManualEdit::Timeout(id, code), false);
                 }
                 self.add_fault_action(words::PAUSE_NODE, vec![FaultEdit::pause(id)], true);
+                if self.session.are_actions_live() {
+                    let pause = FaultEdit::Start {
+                        kind: FaultKind::Pause { node: id },
+                        duration: Some(BRIEF_PAUSE),
+                        is_selected: false,
+                    };
+                    let text =
+                        localize(words::PAUSE_BRIEFLY, self.lang, &[("time", &format_span(BRIEF_PAUSE.0))]);
+                    self.add_if_allowed("faults", text, Edit::Faults(vec![pause]), true);
+                }
                 let pauses = |fault: &Fault| {
                     fault.kind == FaultKind::AgentPause { node: id } && fault.lasts_at(frame.at)
                 };
@@ -119,6 +130,7 @@ impl<'a> MenuBuilder<'a> {
                 self.add_fault_action(words::CROSS, self.session.edits_to_partition(own.minus(only)), false);
             }
         }
+        self.add_priority_action(only);
         if node.health != Health::Up {
             return;
         }
@@ -153,6 +165,13 @@ impl<'a> MenuBuilder<'a> {
         self.add_manual_action(words::PROPOSE, self.session.edit_to_write(id, Key(0)), false);
     }
 
+    fn add_priority_action(&mut self, nodes: NodeSet) {
+        if let Some(edit @ TimingEdit::Prefer(_, is_preferred)) = self.session.edit_to_prefer(nodes) {
+            let text = if is_preferred { words::PREFER } else { words::STOP_PREFERRING };
+            self.add_if_allowed(edit.field(), text.get(self.lang).to_owned(), Edit::Timing(edit), false);
+        }
+    }
+
     /// Adds the actions for the nodes of a site.
     pub(super) fn add_site_actions(&mut self, nodes: NodeSet, sides: &[NodeSet]) {
         let frame = self.displayed_run.frame();
@@ -169,6 +188,7 @@ impl<'a> MenuBuilder<'a> {
             let alone = FaultKind::Partition { groups: vec![nodes] };
             self.add_fault_action(words::ISOLATE, vec![FaultEdit::permanent(alone)], true);
         }
+        self.add_priority_action(nodes);
     }
 
     /// Adds the actions for the link between two nodes or sites. Each end is given with its name.

@@ -102,7 +102,7 @@ pub(crate) fn CompactTimeline(props: &CompactTimelineProps) -> Html {
         shown.replace_with(|shown| {
             host.read(|session| {
                 if session.is_live() {
-                    recent::visible_range(*shown, session.frame().at, width)
+                    recent::visible_range(*shown, session.frame().at, width, session.normal_live_ratio())
                 } else {
                     (0.0, end_of_activity(session).0 as f64)
                 }
@@ -122,7 +122,7 @@ pub(crate) fn CompactTimeline(props: &CompactTimelineProps) -> Html {
     let scenario = host.read(|session| Rc::clone(session.scenario()));
     let (at, has_pins) = host.read(|session| {
         let is_own = |action| !session.origin().manual_actions.contains(action) && !is_next_write(action);
-        let shows_change = is_live && scenario.changes.iter().any(|change| change.at <= known);
+        let shows_change = is_live && session.run().plan().change_times().any(|at| at <= known);
         let has_lied = scenario.lies.iter().any(|lie| !session.origin().lies.contains(lie));
         (session.frame().at, has_lied || shows_change || scenario.manual_actions.iter().any(is_own))
     });

@@ -14,6 +14,7 @@ use quorate::model::{Lang, NodeId, PROMOTE_TIMER_NAME, Time};
 use quorate::session::{Command, ManualEdit, Session};
 use quorate::sim::{ManualAction, MessageSelector};
 use quorate::status::describe_change;
+use quorate::wording::timing::describe_settings_change;
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -98,9 +99,15 @@ fn ActionMarkers(props: &ActionMarkersProps) -> Html {
     let known = host.read(Session::revealed_until);
     shown.retain(|(.., from, at, _)| lanes.shows(at.0 as f64) && *from.min(at) <= known);
     let is_listed = |at: Time| lanes.shows(at.0 as f64) && at <= known && host.read(Session::is_live);
-    let changes =
-        Vec::from_iter(scenario.changes.iter().filter(|change| line.is_some() && is_listed(change.at)));
-    let times = shown.iter().map(|(.., at, _)| *at).chain(changes.iter().map(|change| change.at));
+    let is_pinned = |at: Time| line.is_some() && is_listed(at);
+    let weights = scenario.changes.iter().filter(|change| is_pinned(change.at));
+    let weights = weights.map(|change| (change.at, describe_change(&scenario, change, *lang)));
+    let settings = scenario.settings_changes.iter().filter(|change| is_pinned(change.at));
+    let settings = settings.map(|change| {
+        (change.at, host.apply_names(&describe_settings_change(change, scenario.spec(), *lang)))
+    });
+    let changes = Vec::from_iter(weights.chain(settings));
+    let times = shown.iter().map(|(.., at, _)| *at).chain(changes.iter().map(|(at, _)| *at));
     let xs: Vec<f64> = times.map(|at| lanes.x(at)).collect();
     let room = LABEL_WIDTH_PX * lanes.scale;
     let is_left = |x: f64| x + room > lanes.width;
@@ -119,9 +126,8 @@ fn ActionMarkers(props: &ActionMarkersProps) -> Html {
             </g>
         }
     };
-    let change_pins = changes.iter().map(|change| {
-        let (x, label) = (lanes.x(change.at), describe_change(&scenario, change, *lang));
-        let name = format!("{label} · {}", words::format_time(change.at));
+    let change_pins = changes.into_iter().map(|(at, label)| {
+        let (x, name) = (lanes.x(at), format!("{label} · {}", words::format_time(at)));
         html! {
             <g class="pic-pin change" role="img" aria-label={name.clone()}>
                 <title>{ name }</title>

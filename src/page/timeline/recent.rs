@@ -2,16 +2,22 @@
 
 use quorate::model::Time;
 
-/// The duration that a live run's timeline shows, as (on a narrow screen, on a wide screen).
+/// The duration that a live run's timeline shows at least, as (on a narrow screen, on a wide screen).
 const VISIBLE_DURATIONS_US: (f64, f64) = (1_500_000.0, 3_000_000.0);
+/// The fastest normal playback that these durations are long enough for. They double whenever the speed does.
+const RATIO_MAX: f64 = 0.1;
 
 /// Returns the visible range around the playhead, in µs. It advances in jumps because a continuously moving fault
 /// would be hard to grab.
-pub(super) fn visible_range((from, until): (f64, f64), playhead: Time, width: f64) -> (f64, f64) {
+pub(super) fn visible_range((from, until): (f64, f64), playhead: Time, width: f64, ratio: f64) -> (f64, f64) {
     let (at, length) =
         (playhead.0 as f64, if width < 560.0 { VISIBLE_DURATIONS_US.0 } else { VISIBLE_DURATIONS_US.1 });
+    let (shortest, length) =
+        (length / 4.0, length * f64::from(((ratio / RATIO_MAX).ceil() as u32).next_power_of_two()));
     // A run that has just begun would fill only a corner of the timeline.
-    if let Some(shorter) = [length / 4.0, length / 2.0].into_iter().find(|shorter| at < 0.97 * shorter) {
+    let mut shorter =
+        std::iter::successors(Some(shortest), |own| Some(2.0 * own)).take_while(|own| *own < length);
+    if let Some(shorter) = shorter.find(|shorter| at < 0.97 * shorter) {
         return (0.0, shorter);
     }
     let step = length / 6.0;

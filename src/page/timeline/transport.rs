@@ -168,7 +168,7 @@ fn use_playback_readouts(host: &Host, lang: Lang) -> [NodeRef; 3] {
                 let now = session.playback().ratio;
                 let now = match session.playback().speed {
                     Speed::Ratio(ratio) => ratio,
-                    Speed::Auto => now,
+                    Speed::Auto | Speed::Times(_) => now,
                 };
                 let text = format_speed(now);
                 if text != shown.1 {

@@ -54,7 +54,8 @@ super::words! {
     TRADE_OFF: "Load and latency of each quorum system. The table shows the same data.";
     OWN_RULES: "You can also write your own quorum rule for each phase. S1*S2 requires both nodes, S1+S2 requires either node, and choose(2, S1, S2, S3) requires any two of the three. With “dual”, a quorum is any set that overlaps every quorum of the first rule.";
 
-    CHANGES: "Change weights during the run";
+    CHANGES: "Changes during the run";
+    NO_ROOM_FOR_CHANGES: "This run has no room for more changes of timing or priorities. Undo one, or start again.";
     CHANGES_HELP: "A manual change acts as if an operator edited every node’s configuration file at the same time. A change through the log is a request that the protocol processes.";
     CHANGE_BY_HAND: "Change manually";
     CHANGE_BY_LOG: "Change through the log";

@@ -64,6 +64,7 @@ fn perform(host: &Host, session: &mut Session, command: Command) {
         Err(Rejected::InvalidName(error)) => {
             host.show_error(localize(NAME_UNFIT, lang, &[("what", error.expected.get(lang))]))
         }
+        Err(Rejected::TooManyChanges) => host.show_error(words::NO_ROOM_FOR_CHANGES.get(lang).to_owned()),
         Err(Rejected::Invalid(error)) => host.show_error(error.sentence(lang)),
     }
 }

@@ -259,6 +259,49 @@ test("Start again keeps only the choices above the picture", async ({ page }) =>
   for (const [name, label] of Object.entries(choices)) await expect(chosen(name)).toHaveText(label);
 });
 
+const timeField = (page, name) => page.getByRole("textbox", { name, exact: true });
+
+async function typeTime(page, name, text) {
+  await timeField(page, name).fill(text);
+  await timeField(page, name).press("Enter");
+}
+
+async function choose(page, target, action) {
+  await target.click();
+  await page.getByRole("dialog").getByRole("button", { name: action, exact: true }).click();
+}
+
+test("a typed heartbeat acts from now on, is explained, and can be shared and undone", async ({ visitor }) => {
+  const page = await visit(visitor);
+  await typeTime(page, "Heartbeat", "1.65 s");
+  await expect(status(page)).toContainText("Heartbeats come every 1.65 s, but a node times out after 150 to 300 ms");
+  await expect(page.getByRole("region", { name: "Timeline" }).getByRole("img", { name: /^Heartbeat 1.65 s/ })).toBeVisible();
+  await expectPlaying(page);
+  await addressWith(page, ({ changes }) => changes?.[0].settings.heartbeat === 1650);
+  await press(page, "Undo");
+  await expect(timeField(page, "Heartbeat")).toHaveValue("50 ms");
+  await typeTime(page, "Election timeout, shortest", "400");
+  await expect(timeField(page, "Election timeout, longest")).toHaveValue("800 ms");
+  await timeField(page, "Heartbeat").press("ArrowUp");
+  await expect(timeField(page, "Heartbeat")).toHaveValue("60 ms");
+});
+
+test("with etcd's timing, a site fails, and the preferred site takes the lead back", async ({ visitor }) => {
+  const page = await visit(visitor);
+  const site = (name) => page.getByRole("button", { name: new RegExp(`^Site ${name}`) });
+  await picker(page, "Where the nodes are").selectOption({ label: "Three regions" });
+  await hurry(page);
+  await expect(status(page)).toContainText("every write waits for", { ignoreCase: true });
+  await picker(page, "Timing of real systems").selectOption({ label: "Like etcd" });
+  await expect(timeField(page, "Election timeout, shortest")).toHaveValue("1 s");
+  await choose(page, site("East"), "Prefer as leader");
+  await expectPlaying(page, { stops: await page.evaluate(() => window.stops), forMs: 400 });
+  await choose(page, site("East"), "Crash");
+  await expect(page.locator(".time-bar")).toContainText(/in 30 other runs/i, { timeout: 30_000 });
+  await choose(page, site("East"), "Restart");
+  await expect(page.getByRole("button", { name: /^S[12], leader/i })).toBeVisible({ timeout: 30_000 });
+});
+
 test("a returning visitor is told that their cluster was restored", async ({ page }) => {
   await visitPaused(page);
   await button(page, "Add a vote to S1").click();
