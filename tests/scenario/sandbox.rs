@@ -1,6 +1,7 @@
 //! A live run grows with the playhead, its faults last until they are ended, and its status is true at every moment.
 
 mod controls;
+mod elections;
 mod picture;
 mod present;
 mod time_bar;

@@ -1,4 +1,4 @@
-//! What a live run shows below its weights: the crashes that it survives, the timing, the sliders for the network, and the
+//! What a live run shows below its weights: the crashes that it survives, its elections, the timing, the network, and the
 //! link to a what-if. This module is loaded lazily.
 
 use crate::controls::{Slider, SliderScale};
@@ -7,6 +7,7 @@ use quorate::model::{Lang, OutageCause, Text, said};
 use quorate::scenario::NetworkCondition;
 use quorate::session::{Command, Edit, VotesEdit};
 use quorate::status::{LiveStatus, ServiceState};
+use quorate::verdict::ElectionCount;
 use std::cmp::Ordering;
 use yew::prelude::*;
 
@@ -45,6 +46,11 @@ fn render_spare_crashes(status: &LiveStatus, lang: Lang) -> Html {
     html! { <div class={tone}><dt>{ text!("Still survives").get(lang) }</dt><dd><b>{ value }</b>{ " " }<small>{ earlier }</small></dd></div> }
 }
 
+fn render_elections(ElectionCount { total, needless }: ElectionCount, lang: Lang) -> Html {
+    let note = (needless > 0).then(|| said!(lang, "({needless} needless)", needless));
+    html! { <div class={classes!(note.is_some().then_some("bad"))}><dt>{ text!("Elections").get(lang) }</dt><dd><b>{ total }</b>{ " " }<small>{ note }</small></dd></div> }
+}
+
 pub(crate) fn render_conditions(props @ PanelProps { host, lang, .. }: &PanelProps) -> Html {
     let lang = *lang;
     let figures = host.read(|session| {
@@ -52,6 +58,7 @@ pub(crate) fn render_conditions(props @ PanelProps { host, lang, .. }: &PanelPro
         let has_quorums = session.are_votes_live() && !session.scenario().thresholds.is_empty();
         has_quorums.then(|| render_spare_crashes(status, lang))
     });
+    let elections = host.read(|session| Some(render_elections(session.status()?.facts.elections?, lang)));
     let slider = |(condition, name, unit, step): (NetworkCondition, Text, &str, u64)| {
         let value = host
             .read(|session| condition.value_at(session.scenario_at_last_edit(), session.playhead_target()));
@@ -81,7 +88,7 @@ pub(crate) fn render_conditions(props @ PanelProps { host, lang, .. }: &PanelPro
     });
     html! {
         <>
-            <dl class="live-figures">{ figures }</dl>
+            <dl class="live-figures">{ figures }{ elections }</dl>
             <div class="live-what-if">{ what_if }</div>
             <super::timing::TimingSection ..props.clone() />
             <div class="live-network">{ for SLIDERS.into_iter().filter(|_| has_sliders).map(slider) }</div>

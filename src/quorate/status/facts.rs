@@ -118,6 +118,9 @@ impl StatusContext<'_> {
                 .then(|| self.write_route(&connectivity, claimants.minus(stale_leaders)))
                 .flatten(),
             figures: self.figures(&connectivity, at),
+            elections: needs_leader.then(|| {
+                self.elections.last_until(self.frame.event).map(|last| last.count).unwrap_or_default()
+            }),
             violation: self.run.violations().iter().position(|violation| violation.event <= self.frame.event),
         }
     }

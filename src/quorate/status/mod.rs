@@ -31,7 +31,7 @@ use crate::model::picture::Layout;
 use crate::model::{NodeSet, OutageCause, Value};
 use crate::scenario::{LocalizedText, Scenario};
 use crate::sim::{Frame, SimulatedRun};
-use crate::verdict::{ImpairmentKind, RunSummary, SummaryWindow};
+use crate::verdict::{ElectionCount, Elections, ImpairmentKind, RunSummary, SummaryWindow};
 
 /// The overall state of the cluster at the playhead.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -103,6 +103,8 @@ pub struct StatusFacts {
     pub route: Option<WriteRoute>,
     /// The time of a write and the crashes that the cluster can still survive.
     pub figures: LiveFigures,
+    /// The elections since the start of the run, or `None` if the protocol has no stable leader.
+    pub elections: Option<ElectionCount>,
     /// The index of the first violation, if it has happened by now.
     pub violation: Option<usize>,
 }
@@ -132,4 +134,5 @@ struct StatusContext<'a> {
     frame: &'a Frame,
     summary: &'a RunSummary,
     window: &'a SummaryWindow,
+    elections: &'a Elections,
 }

@@ -7,7 +7,7 @@ use crate::model::late::{FunctionTable, LazyTable};
 use crate::model::picture::Layout;
 use crate::scenario::{LocalizedText, Scenario};
 use crate::sim::{Frame, SimulatedRun};
-use crate::verdict::{RecentSummary, RunSummary};
+use crate::verdict::{Elections, RecentSummary, RunSummary};
 use std::cell::OnceCell;
 
 /// Lazily loaded functions that are not in the initial wasm download.
@@ -35,6 +35,7 @@ pub(crate) struct StatusTracker {
     recent_summary: Option<RecentSummary>,
     /// A summary of the whole run, which is computed on demand, and at most once for each position of the window.
     whole_summary: OnceCell<RunSummary>,
+    elections: Elections,
     status: Option<LiveStatus>,
     /// The event for which the status was computed, and whether a violation happens at that time. It is `None`
     /// after the run is replaced.
@@ -103,6 +104,7 @@ impl StatusTracker {
     ) -> Option<LiveStatus> {
         if self.cache_key.is_none() {
             (self.recent_summary, self.earlier_figures, self.overlap_risk) = Default::default();
+            self.elections = Elections::default();
         }
         let recent = self.recent_summary.get_or_insert_default();
         let key = Some((frame.event, run.violations().iter().any(|violation| violation.at == frame.at)));
@@ -113,8 +115,16 @@ impl StatusTracker {
         if self.cache_key.is_none() || window_start != recent.window.from {
             self.whole_summary.take();
         }
-        let now =
-            StatusContext { scenario, layout, run, frame, summary: &recent.summary, window: &recent.window };
+        self.elections.update(run);
+        let now = StatusContext {
+            scenario,
+            layout,
+            run,
+            frame,
+            summary: &recent.summary,
+            window: &recent.window,
+            elections: &self.elections,
+        };
         let facts = now.collect_facts();
         let [headline, detail] = now.headline_and_detail(&facts);
         let is_same =

@@ -6,7 +6,7 @@ use crate::explain::RunFact;
 use crate::model::{Lang, NodeSet, OutageCause, Rule, Span, Text, said};
 use crate::scenario::{LocalizedText, NetworkCondition, Scenario};
 use crate::sim::NodeFrame;
-use crate::verdict::{ImpairmentKind, RequestSummary, RunResult};
+use crate::verdict::{Expiry, ImpairmentKind, RequestSummary, RunResult};
 use crate::view;
 use crate::wording::{fault, listed_with_and, ms, outage, sentence};
 
@@ -240,11 +240,33 @@ impl StatusContext<'_> {
         }));
         clauses.extend(self.describe_losing_proposal(facts, lang).filter(|_| facts.violation.is_none()));
         clauses.extend(facts.new_round_blocker.map(|lack| outage::cause(lack, lang)));
-        clauses
-            .into_iter()
-            .map(|clause| sentence(clause, lang))
-            .chain(self.describe_timing(facts, lang))
-            .collect()
+        clauses.extend(self.describe_expiry(facts, lang).filter(|_| facts.violation.is_none()));
+        clauses.into_iter().map(|clause| sentence(clause, lang)).chain(self.describe_timing(facts, lang)).collect()
+    }
+
+    /// Says whose timeout began the last election, as long as its winner leads.
+    fn describe_expiry(&self, facts: &StatusFacts, lang: Lang) -> Option<String> {
+        let election =
+            self.elections.last_until(self.frame.event).filter(|last| facts.leaders.contains(last.winner))?;
+        let Expiry { node, timer, deadline, wait, silent_leader, .. } = election.expiry?;
+        let spec = &self.run.spec().timers[usize::from(timer)];
+        // A polled deadline is known by its setting, and a script's timer has only a bare name.
+        let bare_name =
+            deadline.map(|own| own.setting).or((spec.label.get(Lang::En) == spec.name).then_some(spec.name));
+        let timer = bare_name
+            .map_or_else(|| spec.label.get(lang).to_owned(), |name| said!(lang, "“{name}” timeout", name));
+        let ms = ms(wait);
+        Some(match silent_leader {
+            Some(leader) => said!(
+                lang,
+                "{node}’s {timer} ran out after {ms} ms without a message from {leader}",
+                node,
+                timer,
+                ms,
+                leader
+            ),
+            None => said!(lang, "{node}’s {timer} ran out after {ms} ms", node, timer, ms),
+        })
     }
 
     /// Says why a change of weights cannot complete, and what undoing it means. This fills the status box.

@@ -3,7 +3,7 @@
 use super::SummaryWindow;
 use crate::model::{NodeId, NodeSet, OnDemandRecovery, OutageCause, Rule, Span, Time, WritePath};
 use crate::sim::{
-    ActiveFaults, Reachability, Record, RecordDetail, RecordKind, SimulatedRun, WritePathChange,
+    ActiveFaults, FaultKind, Reachability, Record, RecordDetail, RecordKind, SimulatedRun, WritePathChange,
 };
 
 /// The minimum message loss rate that can explain repeated write timeouts, in parts per million.
@@ -261,6 +261,46 @@ impl<'a> Connectivity<'a> {
     /// Returns whether a leader reaches too few followers for a quorum.
     pub(crate) fn lacks_followers(&self, leader: NodeId) -> bool {
         matches!(self.leader_write_blocker(&self.nodes[leader.index()]), Some(OutageCause::NoQuorum(_)))
+    }
+
+    /// Returns whether `leader` was running and could reach a quorum at all times from `since` until the event `end`. In a
+    /// protocol without quorums, it must reach its controllers and its successor.
+    pub(super) fn could_keep_leading(
+        run: &'a dyn SimulatedRun,
+        leader: NodeId,
+        successor: NodeId,
+        since: Time,
+        end: u32,
+    ) -> bool {
+        let paths = &run.write_paths()[..run.write_paths().partition_point(|change| change.event < end)];
+        let change = paths.iter().rfind(|change| change.node == leader);
+        let Some((change, until)) = change.zip(run.trace().time_of(end)) else { return false };
+        let starts = run.faults().iter().map(|fault| fault.from).filter(|at| (since..=until).contains(at));
+        starts.chain([since.min(until)]).all(|at| {
+            let mut state = Self::new(run, true);
+            state.set_write_path(change);
+            let mut active = run.faults().iter().zip(0..).filter(|(fault, _)| fault.lasts_at(at));
+            active.clone().for_each(|(_, which)| state.faults.set_active(run.faults(), which, true));
+            state.update_reach();
+            let node = &state.nodes[leader.index()];
+            let is_in_touch = if node.path.quorum_phase_mask == 0 {
+                node.reachable.contains(successor)
+            } else {
+                node.rule.voters().contains(leader)
+            };
+            is_in_touch
+                && node.reachable.contains(leader)
+                && !node.lacks_controllers()
+                && !active.any(|(fault, _)| fault.kind == FaultKind::AgentPause { node: leader })
+                && !matches!(
+                    state.leader_write_blocker(node),
+                    Some(
+                        OutageCause::NoQuorum(_)
+                            | OutageCause::WaitingForReplica(_)
+                            | OutageCause::DiskStalled(_)
+                    )
+                )
+        })
     }
 
     /// Returns the nodes that could acknowledge a write, each with the servers that it can reach.

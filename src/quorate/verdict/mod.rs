@@ -8,6 +8,7 @@
 //! | Lost writes | The final state of the nodes. Crashed nodes are restarted from their disks in a copy of the run |
 //! | Outages and their causes | Roles, faults and each node's `Protocol::write_path`. A suspected outage is ruled out if a write is sent and acknowledged during it. Repeated timeouts and long gaps count as an outage too, with slow or lossy links as the cause if there are any |
 //! | Leaders, lock holders and the protocol's result | The trace and the state of the nodes |
+//! | Elections | The trace and its links. See [`ElectionCount`] |
 //! | Quorum overlap and the number of crashes tolerated | The initial quorum rules |
 //! | Whether the cluster is stuck | `check::ServiceStatus` |
 
@@ -16,6 +17,7 @@ crate::model::translations!(crate::verdict);
 mod abandoned_locks;
 mod configuration;
 mod connectivity;
+mod elections;
 mod impairments;
 mod judgement;
 mod lost;
@@ -31,6 +33,8 @@ mod worst_moment;
 pub use crate::check::ServiceStatus;
 pub use configuration::{MissingQuorumOverlap, QuorumConfiguration};
 pub(crate) use connectivity::Connectivity;
+pub use elections::ElectionCount;
+pub(crate) use elections::{Elections, Expiry};
 pub use impairments::{Impairment, ImpairmentKind};
 pub use judgement::Judgement;
 pub use outages::{Outage, OutagePhase};

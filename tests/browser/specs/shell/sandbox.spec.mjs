@@ -376,3 +376,12 @@ test("the menus above the picture choose the number of nodes and the protocol", 
   await expect(node(page, "S3")).toBeVisible();
   await expect(node(page, "S4")).toHaveCount(0);
 });
+
+test("a crash of the leader adds an election, and the panel says whose timeout ran out", async ({ visitor }) => {
+  const page = await visit(visitor);
+  await expect(figure(page, "Elections")).toHaveText("1");
+  await button(page, "Crash S2").click();
+  await expect(status(page)).toContainText(/S\d’s election timeout ran out after \d+\sms without a message from S2\./);
+  await expect(figure(page, "Elections")).toHaveText("2");
+  await expectPlaying(page);
+});
