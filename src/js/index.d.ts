@@ -307,6 +307,10 @@ export interface Availability {
   outages: Outage[];
   /** The requests that succeeded before any timeout. Following a redirect is not a retry. */
   first_try: number;
+  /** The elections that a node won; `null` if the protocol has no stable leader. */
+  elections: number | null;
+  /** The elections that deposed a leader which was running and could reach a quorum. */
+  needless_elections: number | null;
   /** The requests of which any attempt timed out. */
   timed_out: number;
 }
@@ -438,8 +442,8 @@ export interface SweepRow extends Record<SweepOutcome, number> {
   median_ms: number | null;
   mean_ms: number | null;
   p90_ms: number | null;
-  /** Means per run; `null` if no run has the figure. `latency` and `unavailable` are in ms. */
-  mean: Record<"answered" | "refused" | "stale" | "lost" | "latency" | "messages" | "bytes" | "unavailable", number | null>;
+  /** Means per run; `null` if no run has the figure. `latency`, `unavailable` and `outage` (the longest) are in ms. */
+  mean: Record<"answered" | "refused" | "stale" | "lost" | "latency" | "messages" | "bytes" | "unavailable" | "outage" | "elections" | "needless", number | null>;
   /** The runs in which a claim is false; `null` without claims. */
   claims_broken: number | null;
   /** The runs in which a node lags or is cut off. */

@@ -59,6 +59,17 @@ fn the_time_from_one_event_to_another() {
 }
 
 #[test]
+fn a_range_has_the_least_and_the_most_of_a_metric() {
+    let args = ["raft/leader-crash", "--seeds", "30", "--vary", "settings.election=150-300"];
+    let (_, told, _) = ran(&[&args[..], &["--range", "outage,needless"]].concat());
+    let rows = table(&told);
+    assert_eq!(rows[0][7..], ["least outage", "most outage", "least needless", "most needless"]);
+    let [least, most] = [7, 8].map(|column| rows[1][column].parse::<f64>().expect("a number"));
+    assert!(least < 150.0 && most > 150.0, "{told}");
+    assert_eq!(rows[1][9..], ["0", "0"]);
+}
+
+#[test]
 fn claims_decide_the_exit_code() {
     let args = ["paxos/unsafe-thresholds", "--claim", "clean", "--mean", "messages", "--vary"];
     let (code, told, _) = ran(&[&args[..], &["thresholds.prepare=3,4"]].concat());

@@ -10,6 +10,7 @@ mod checkpoints;
 mod claims;
 mod disk_stalls;
 mod documents;
+mod elections;
 mod fault_variants;
 mod fields;
 mod figure_words;

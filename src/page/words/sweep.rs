@@ -12,8 +12,9 @@ super::words! {
     WHEN: "Fault start time ({what})";
     SEEDS: "Runs per value";
     MEASURE: "Measure";
-    FROM: "Start condition";
-    TO: "End condition";
+    LONGEST_OUTAGE: "Longest outage";
+    ELECTIONS: "Elections";
+    NEEDLESS: "Needless elections";
     ONLY_OUTCOME: "only the outcome";
     UNTIL_ROLE: "time until there is a new {role}";
     UNTIL_ANSWER: "time until a client receives a reply";
@@ -34,10 +35,14 @@ super::words! {
     ONLY: "in only {n} of {m} runs";
     COL_OUTCOME: "Outcome";
     COL_MEDIAN: "Median";
+    COL_LEAST: "Least";
+    COL_MEAN: "Mean";
+    COL_MOST: "Most";
     COL_NINETY: "p90";
     COL_THEIRS: "Simulated (published)";
     GRID: "Rows: {down}. Columns: {across}. Percentages show the share of runs with no problems.";
     GRID_TIME: "Rows: {down}. Columns: {across}. Each cell shows the median time.";
+    GRID_METRIC: "Rows: {down}. Columns: {across}. Each cell shows the least and the most of “{what}”.";
     ELSEWHERE: "The “quorate sweep” command can run this sweep on all CPU cores or across several machines.";
     PUBLISHED: "Published experiments";
     PUBLISHED_LEAD: "Each of these scenarios reproduces an experiment from a paper. Run one to compare its results with the published results.";

@@ -31,7 +31,7 @@ use std::time::{Duration, Instant};
 #[derive(Args)]
 #[command(after_help = "\
 Specify a field by its path in the scenario, as printed by `quorate unlink`. Values are JSON, or \
-FROM..TO/COUNT for evenly spaced numbers. FROM..TO alone gives every whole number, as in nodes=1..7. \
+FROM..TO/COUNT for evenly spaced numbers. FROM..TO alone gives every whole number, as in nodes=1..7. A setting that is a range takes LEAST-MOST, as in 150-300. \
 Assigning a number to a fault or a client moves it to that \
 time. If you vary several fields, every combination of their values is run.
 
@@ -80,6 +80,8 @@ Examples:
       --to '{\"role\": \"leader\"}'
   quorate sweep raft/leader-crash --vary 'network.loss=0,0.1' --seeds 100 \\
       --mean latency,messages --claim clean
+  quorate sweep raft/leader-crash --seeds 30 --vary 'settings.election=200-400,400-800' \\
+      --range elections,needless,outage
   quorate sweep examples/published/raft-elections.json
   sbatch --array=0-99 --wrap 'quorate sweep my.json --seeds 100000 --lines \\
       --shard $SLURM_ARRAY_TASK_ID/100 > part-$SLURM_ARRAY_TASK_ID.jsonl'
@@ -111,10 +113,13 @@ pub(crate) struct Arguments {
     /// Add columns with the mean of each of these per-run metrics.
     #[arg(long, value_name = "FIGURES", value_delimiter = ',', conflicts_with = "lines")]
     mean: Vec<SweepMetric>,
+    /// Add columns with the least and the most of each of these per-run metrics.
+    #[arg(long, value_name = "FIGURES", value_delimiter = ',', conflicts_with = "lines")]
+    range: Vec<SweepMetric>,
     /// Run only shard I of N (numbered from 0), to spread a sweep over several machines.
     #[arg(long, value_name = "I/N", value_parser = parse_shard_arg, default_value = "0/1")]
     shard: Shard,
-    /// Print a JSON object per run instead of a table. --mean and --merge always produce tables, so use --csv
+    /// Print a JSON object per run instead of a table. --mean, --range and --merge always produce tables, so use --csv
     /// to get machine-readable output from them.
     #[arg(long, visible_alias = "json")]
     lines: bool,
@@ -122,7 +127,7 @@ pub(crate) struct Arguments {
     #[arg(long, conflicts_with = "lines")]
     csv: bool,
     /// Print one JSON object for each range of values whose runs have the same kind of outcome.
-    #[arg(long, conflicts_with_all = ["draw", "seeds", "to", "claim", "mean", "shard", "csv", "merge"])]
+    #[arg(long, conflicts_with_all = ["draw", "seeds", "to", "claim", "mean", "range", "shard", "csv", "merge"])]
     stretches: bool,
     /// Merge the --lines output of one or more shards and print the table. The maximum file size is 512 MB.
     #[arg(long, value_name = "FILE", num_args = 1.., conflicts_with_all = ["scenario", "vary", "draw", "seeds", "to", "claim", "lines", "shard"])]
@@ -231,7 +236,7 @@ impl Arguments {
         out: &mut impl Write,
     ) -> Result<(), CliError> {
         let (rows, fields) = if published.is_empty() {
-            summary_rows(groups, behind, &self.mean)
+            summary_rows(groups, behind, &self.mean, &self.range)
         } else {
             published_comparison_rows(groups, published)
         };
@@ -265,7 +270,9 @@ impl Arguments {
             seeds: self.seeds,
             measured_interval: to.map(|to| TimedInterval { from, to }),
             claims,
-            can_compare_with_published: self.mean.is_empty() && self.shard == Shard::WHOLE,
+            can_compare_with_published: self.mean.is_empty()
+                && self.range.is_empty()
+                && self.shard == Shard::WHOLE,
         })
     }
 
@@ -381,6 +388,7 @@ fn summary_rows(
     groups: &[SweepGroup],
     behind: &[SweepGroup],
     means: &[SweepMetric],
+    ranges: &[SweepMetric],
 ) -> (Vec<Vec<String>>, usize) {
     let (mut headers, varied) = varied_columns(groups);
     let count = headers.len();
@@ -390,6 +398,11 @@ fn summary_rows(
         headers.extend(["median ms", "mean ms", "90% ms"].map(str::to_owned));
     }
     headers.extend(means.iter().map(|figure| format!("mean {figure:?}").to_lowercase()));
+    headers.extend(
+        ranges
+            .iter()
+            .flat_map(|figure| ["least", "most"].map(|end| format!("{end} {figure:?}").to_lowercase())),
+    );
     let is_claimed = groups.iter().any(|group| group.broken.is_some());
     headers.extend(is_claimed.then(|| "claims broken".to_owned()));
     headers.extend((!behind.is_empty()).then(|| "left behind".to_owned()));
@@ -402,9 +415,11 @@ fn summary_rows(
             let ms = |ms: Option<f64>| ms.map_or_else(|| "never".to_owned(), |ms| format!("{ms:.1}"));
             cells.extend([group.percentile(50), group.mean(), group.percentile(90)].map(ms));
         }
-        cells.extend(
-            means.iter().map(|mean| group.metric_mean(*mean).map_or_else(|| "-".to_owned(), format_number)),
-        );
+        let ends = ranges
+            .iter()
+            .flat_map(|figure| group.metric_range(*figure).map_or([None; 2], |ends| ends.map(Some)));
+        let values = means.iter().map(|figure| group.metric_mean(*figure)).chain(ends);
+        cells.extend(values.map(|value| value.map_or_else(|| "-".to_owned(), format_number)));
         cells.extend(is_claimed.then(|| group.broken.unwrap_or(0).to_string()));
         let lagging = behind.iter().find(|own| own.vary == group.vary).map_or(0, |own| own.runs);
         cells.extend((!behind.is_empty()).then(|| lagging.to_string()));

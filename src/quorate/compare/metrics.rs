@@ -3,7 +3,7 @@
 use super::request_outcomes::RequestOutcomes;
 use crate::model::{Outcome, RequestId, Spec, Time};
 use crate::sim::{InputKind, Link, RecordKind, SimulatedRun};
-use crate::verdict::{RequestStatus, RunSummary};
+use crate::verdict::{ElectionCount, RequestStatus, RunSummary};
 use serde::{Deserialize, Serialize};
 
 /// The estimated size of a message's header, in bytes: sender, receiver and type.
@@ -64,6 +64,12 @@ pub struct RunMetrics {
     /// The shortest wait of a write that never got a reply, in µs. Percentiles from this value up are lower bounds.
     #[serde(default)]
     pub unanswered_us: Option<u64>,
+    /// Number of elections, or `None` if the protocol has no stable leader.
+    #[serde(default)]
+    pub elections: Option<u32>,
+    /// Number of elections that deposed a leader which was running and could reach a quorum.
+    #[serde(default)]
+    pub needless_elections: Option<u32>,
 }
 
 /// An outage in [`RunMetrics`].
@@ -138,6 +144,8 @@ impl RunMetrics {
                 metrics.violations.push(name.to_owned());
             }
         }
+        (metrics.elections, metrics.needless_elections) =
+            ElectionCount::of(run).map(|count| (count.total, count.needless)).unzip();
         metrics.cut_short = run.computed() < run.end();
         let outages = summary.longest_outages(OUTAGES_MAX).into_iter().map(|outage| OutageEntry {
             from: outage.start_time().as_ms(),

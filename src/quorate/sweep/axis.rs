@@ -47,7 +47,8 @@ impl Axis {
                 values
             )
         })?;
-        Ok(Self { path: path.to_owned(), segments, values })
+        let values = values.into_iter().map(|value| parse_range_setting(path, &value).unwrap_or(value));
+        Ok(Self { path: path.to_owned(), segments, values: values.collect() })
     }
 
     /// Reads an axis from a JSON document. The values are either a list, or a string in the format of [`Axis::parse`].
@@ -294,6 +295,12 @@ fn expand_range(text: &str) -> Option<Vec<Value>> {
     (1..=VALUES_MAX)
         .contains(&count)
         .then(|| (0..count).map(|n| json_number(from + step * n as f64)).collect())
+}
+
+/// Parses the value of a setting that is itself a range, such as `150-300` or `1s-2s`.
+fn parse_range_setting(path: &str, value: &Value) -> Option<Value> {
+    let (least, most) = value.as_str().filter(|_| path.starts_with("settings."))?.split_once(['-', '–'])?;
+    Some(json!([json_number(parse_ms(least.trim())?), json_number(parse_ms(most.trim())?)]))
 }
 
 /// Parses comma-separated JSON values. Simple strings need no quotes.

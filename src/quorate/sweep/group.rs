@@ -34,6 +34,8 @@ pub struct SweepGroup {
     pub written: u64,
     /// For each [`SweepMetric`], the sum of its values and the number of runs in which it is defined.
     metric_sums: [(f64, u64); SweepMetric::ALL.len()],
+    /// For each [`SweepMetric`], its least and its greatest value.
+    metric_ranges: [Option<[f64; 2]>; SweepMetric::ALL.len()],
     first_run_index: u64,
 }
 
@@ -94,6 +96,12 @@ impl SweepGroup {
         (runs > 0).then(|| sum / runs as f64)
     }
 
+    /// Returns the least and the greatest value of a metric, or `None` if it is defined in no run.
+    #[must_use]
+    pub const fn metric_range(&self, figure: SweepMetric) -> Option<[f64; 2]> {
+        self.metric_ranges[figure as usize]
+    }
+
     /// Returns the mean measured duration in ms, or `None` if any run has no measurement.
     #[must_use]
     pub fn mean(&self) -> Option<f64> {
@@ -147,6 +155,8 @@ impl GroupAccumulator {
             if let Some(value) = figure.of(&figures) {
                 *sum += value;
                 *runs += 1;
+                let [least, most] = group.metric_ranges[figure as usize].get_or_insert([value; 2]);
+                (*least, *most) = (least.min(value), most.max(value));
             }
         }
         group.asked += u64::from(figures.asked);

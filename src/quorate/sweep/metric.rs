@@ -1,4 +1,4 @@
-//! The per-run metrics that a sweep can average.
+//! The per-run metrics that a sweep can measure.
 
 use crate::compare::RunMetrics;
 
@@ -22,11 +22,17 @@ pub enum SweepMetric {
     Bytes,
     /// The sum of the outages, in ms.
     Unavailable,
+    /// The longest outage, in ms.
+    Outage,
+    /// Elections, including the first one.
+    Elections,
+    /// Elections that deposed a leader which was running and could reach a quorum.
+    Needless,
 }
 
 impl SweepMetric {
     /// All metrics, in declaration order.
-    pub const ALL: [Self; 8] = [
+    pub const ALL: [Self; 11] = [
         Self::Answered,
         Self::Refused,
         Self::Stale,
@@ -35,6 +41,9 @@ impl SweepMetric {
         Self::Messages,
         Self::Bytes,
         Self::Unavailable,
+        Self::Outage,
+        Self::Elections,
+        Self::Needless,
     ];
 
     /// Returns this metric's value for a run, or `None` if it is undefined, such as the latency of a run without
@@ -50,6 +59,13 @@ impl SweepMetric {
             Self::Messages => figures.messages.into(),
             Self::Bytes => figures.bytes as f64,
             Self::Unavailable => figures.unavailable_us as f64 / 1e3,
+            Self::Outage => figures
+                .outages
+                .iter()
+                .map(|own| ((own.until - own.from) * 1e3).round() / 1e3)
+                .fold(0.0, f64::max),
+            Self::Elections => figures.elections?.into(),
+            Self::Needless => figures.needless_elections?.into(),
         })
     }
 }

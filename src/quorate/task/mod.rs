@@ -32,7 +32,7 @@ pub use explore::{
 };
 pub use find::{CounterexampleSize, FindPhase, FindReport, FindRequest, FoundCounterexample};
 pub use strategy::{OptimalStrategy, OptimalStrategyRequest, QuorumUsage, workload_phases};
-pub use sweep::{ReproducedResult, SweepReport, SweepRequest, SweepRow, scenario_for_run};
+pub use sweep::{MetricStatistics, ReproducedResult, SweepReport, SweepRequest, SweepRow, scenario_for_run};
 pub use systems::{QuorumSystemCost, QuorumSystemsRequest, SystemsReport, comparable_quorum_systems};
 
 use crate::scenario::{InputError, LocalizedText};

@@ -36,15 +36,27 @@ pub struct SweepRow {
     pub runs: u64,
     /// The outcomes that occurred, from worst to best. Each has its number of runs and the index of its first run.
     pub outcomes: Vec<(RunOutcome, u64, u64)>,
-    /// For each metric in [`SweepMetric::ALL`], the mean and the index of the run closest to it, or `None` if no run has
-    /// a value.
-    pub figures: Vec<Option<(f64, u64)>>,
+    /// The statistics of each metric in [`SweepMetric::ALL`], or `None` if no run has a value.
+    pub figures: Vec<Option<MetricStatistics>>,
     /// The measured durations in ms, in ascending order, each with the index of its run. Long lists are downsampled.
     pub times: Vec<(f64, u64)>,
     /// The number of runs that have a measured duration.
     pub timed: u64,
     /// Results from a publication, each paired with the simulated result.
     pub published: Vec<ReproducedResult>,
+}
+
+/// The statistics of a metric over the runs of a row. Each has the index of the run that is closest to it.
+#[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
+pub struct MetricStatistics {
+    /// The least value.
+    pub least: (f64, u64),
+    /// The median.
+    pub median: (f64, u64),
+    /// The mean.
+    pub mean: (f64, u64),
+    /// The greatest value.
+    pub most: (f64, u64),
 }
 
 impl SweepRow {
@@ -156,24 +168,21 @@ impl SweepTask {
         let outcome = |(outcome, runs): (RunOutcome, u64)| {
             Some((outcome, runs, samples.iter().find(|sample| sample.outcome == outcome)?.point))
         };
-        let typical = |figure: SweepMetric| {
+        let statistics = |figure: SweepMetric| {
             let mean = group.metric_mean(figure)?;
-            let distance_from_mean =
-                |sample: &Sample| Some(((figure.of(&sample.figures)? - mean).abs(), sample.point));
-            Some((
-                mean,
-                samples
-                    .iter()
-                    .filter_map(distance_from_mean)
-                    .min_by(|one, other| one.0.total_cmp(&other.0))?
-                    .1,
-            ))
+            let mut values =
+                Vec::from_iter(samples.iter().filter_map(|own| Some((figure.of(&own.figures)?, own.point))));
+            values.sort_by(|one, other| one.0.total_cmp(&other.0));
+            let typical =
+                values.iter().min_by(|one, other| (one.0 - mean).abs().total_cmp(&(other.0 - mean).abs()))?;
+            let (least, median, most) = (values[0], values[(values.len() - 1) / 2], *values.last()?);
+            Some(MetricStatistics { least, median, mean: (mean, typical.1), most })
         };
         Some(SweepRow {
             vary: group.vary.iter().map(|(path, value)| (path.clone(), value.to_string())).collect(),
             runs: group.runs,
             outcomes: RunOutcome::ALL.into_iter().zip(group.outcomes).filter_map(outcome).collect(),
-            figures: SweepMetric::ALL.map(typical).to_vec(),
+            figures: SweepMetric::ALL.map(statistics).to_vec(),
             times: thinned.map(|(_, time)| *time).collect(),
             timed: timed as u64,
             published: published.into_iter().flatten().map(repeated).collect(),

@@ -10,7 +10,7 @@ use quorate::task::SweepRow;
 use quorate::verdict::RunOutcome;
 use yew::prelude::*;
 
-const fn metric_label_and_unit(metric: SweepMetric) -> (Text, &'static str) {
+pub(super) const fn metric_label_and_unit(metric: SweepMetric) -> (Text, &'static str) {
     match metric {
         SweepMetric::Answered => (compare::COL_ANSWERED, ""),
         SweepMetric::Refused => (compare::COL_REFUSED, ""),
@@ -20,6 +20,9 @@ const fn metric_label_and_unit(metric: SweepMetric) -> (Text, &'static str) {
         SweepMetric::Messages => (compare::COL_MESSAGES, ""),
         SweepMetric::Bytes => (compare::COL_BYTES, ""),
         SweepMetric::Unavailable => (compare::COL_AWAY, " ms"),
+        SweepMetric::Outage => (texts::LONGEST_OUTAGE, " ms"),
+        SweepMetric::Elections => (texts::ELECTIONS, ""),
+        SweepMetric::Needless => (texts::NEEDLESS, ""),
     }
 }
 
@@ -66,7 +69,7 @@ fn bar_segments(
         text: words::format_number(mean, 2) + metric_label_and_unit(metric).1,
         example_run,
     };
-    row.figures[metric as usize].map(piece).into_iter().collect()
+    row.figures[metric as usize].map(|own| piece(own.mean)).into_iter().collect()
 }
 
 #[derive(Clone, PartialEq, Properties)]
@@ -74,20 +77,27 @@ pub(super) struct SweepBarsProps {
     pub(super) rows: Vec<SweepRow>,
     /// Opens one run of the sweep, given the index of its result row and its run number.
     pub(super) open: Callback<(usize, u64)>,
+    /// The metric whose mean the bars show, or `None` for the outcomes.
+    pub(super) metric: UseStateHandle<Option<SweepMetric>>,
     pub(super) lang: Lang,
 }
 
 #[component]
 pub(super) fn SweepBars(props: &SweepBarsProps) -> Html {
     let (rows, lang) = (&props.rows, props.lang);
-    let chosen = use_state_eq(|| 0_usize);
-    let metric = chosen.checked_sub(1).and_then(|place| SweepMetric::ALL.get(place).copied());
-    let largest_mean =
-        rows.iter().filter_map(|row| Some(row.figures[metric? as usize]?.0)).fold(f64::EPSILON, f64::max);
+    let metric = *props.metric;
+    let largest_mean = rows
+        .iter()
+        .filter_map(|row| Some(row.figures[metric? as usize]?.mean.0))
+        .fold(f64::EPSILON, f64::max);
     let bar = |(place, row): (usize, &SweepRow)| {
         let pieces = bar_segments(row, metric, largest_mean, lang);
-        let values =
-            row.vary.iter().map(|(_, value)| format_value_label(value)).collect::<Vec<_>>().join(" · ");
+        let values = row
+            .vary
+            .iter()
+            .map(|(path, value)| format_value_label(path, value))
+            .collect::<Vec<_>>()
+            .join(" · ");
         let summary =
             pieces.iter().map(|piece| piece.text.as_str()).collect::<Vec<_>>().join(lang.marks().comma);
         let button = |SweepBarSegment { width_fraction: share, class, text, example_run }| {
@@ -107,15 +117,15 @@ pub(super) fn SweepBars(props: &SweepBarsProps) -> Html {
         localize(texts::MEAN_OF, lang, &[("what", metric_label_and_unit(metric).0.get(lang))]).into()
     });
     let options: Vec<AttrValue> = std::iter::once(texts::COL_OUTCOME.get(lang).into()).chain(means).collect();
-    let on_pick = {
-        let chosen = chosen.setter();
-        Callback::from(move |place| chosen.set(place))
-    };
+    let chosen = props.metric.setter();
+    let on_pick = Callback::from(move |place: usize| {
+        chosen.set(place.checked_sub(1).map(|place| SweepMetric::ALL[place]))
+    });
     html! {
         <>
             <div class="row sweep-row">
                 <span class="row-label">{ texts::BARS.get(lang) }</span>
-                <Picker label={texts::BARS.get(lang)} {options} chosen={*chosen} {on_pick} />
+                <Picker label={texts::BARS.get(lang)} {options} chosen={metric.map_or(0, |metric| metric as usize + 1)} {on_pick} />
             </div>
             <ul class="sweep-bars" aria-label={texts::BARS.get(lang)}>{ for rows.iter().enumerate().map(bar) }</ul>
         </>

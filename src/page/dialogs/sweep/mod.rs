@@ -1,17 +1,18 @@
-//! The sweep tab, which runs the open scenario many times with different field values and can measure a duration.
+//! The sweep tab, which runs the open scenario many times with different field values and can measure a metric or a duration.
 //! Clicking a result opens its run.
 
 mod bars;
 mod curves;
 mod tables;
 
-use self::bars::SweepBars;
+use self::bars::{SweepBars, metric_label_and_unit};
 use self::curves::render_cdf_chart;
 use self::tables::{grid_axes, render_grid, render_table};
 use super::search::{
     SearchProps, cancel_button, error_message, format_count, render_icon_button, render_search_title,
     render_skipped_checks, screen_reader_status,
 };
+use crate::canvas::words::LEADS_FIRST;
 use crate::controls::icons::Icon;
 use crate::controls::progress::render_progress_bar;
 use crate::controls::{NumberBox, Picker, input_value};
@@ -19,9 +20,10 @@ use crate::host::Host;
 use crate::host::searches::{BackgroundSearch, SearchKind, SearchStatus, use_searches};
 use crate::platform::dom;
 use crate::words::{self, localize, sweep as texts};
-use quorate::model::{Lang, SettingKind, SettingValue, Text};
+use quorate::model::{Lang, NodeId, SettingKind, SettingValue, Text};
 use quorate::scenario::{LocalizedText, PUBLISHED_EXPERIMENTS, Scenario, from_json, to_json};
 use quorate::session::Open;
+use quorate::sweep::SweepMetric;
 use quorate::task::{SweepReport, SweepRequest, SweepRow, TaskReport, TaskRequest, scenario_for_run};
 
 use quorate::wording;
@@ -39,6 +41,9 @@ struct SweepForm {
     start_claim: String,
     end_claim: String,
 }
+
+/// The metric that the results show. Every run has all metrics, so it can change without running the sweep again.
+type ChosenMetric = UseStateHandle<Option<SweepMetric>>;
 
 /// Returns the path part of a `path=values` string.
 fn field_path(text: &str) -> &str {
@@ -98,9 +103,9 @@ fn suggested_fields(host: &Host, scenario: &Scenario, lang: Lang) -> Vec<FormPre
             }
             (SettingKind::Range { .. }, Some(SettingValue::Range(range))) => {
                 let (least, most) = (range.least.as_ms(), range.most.as_ms());
-                [0.05, 0.25, 1.0, 2.0]
-                    .map(|times| format!("[{least},{}]", least + (most - least).max(1.0) * times))
-                    .join(",")
+                [0.5, 1.0, 2.0, 4.0]
+                    .map(|times| format!("{}-{}", least * times, most.max(1.0) * times))
+                    .join(", ")
             }
             _ => continue,
         };
@@ -114,6 +119,16 @@ fn suggested_fields(host: &Host, scenario: &Scenario, lang: Lang) -> Vec<FormPre
     for node in scenario.nodes().take(9) {
         let name = localize(words::WEIGHT_OF, lang, &[("node", &host.node_name(node))]);
         list.push((name, format!("weights[{}]=0..5/6", node.index())));
+    }
+    if scenario.entry.heeds.leader {
+        // Otherwise another seed elects another leader, which the fault then misses.
+        let node = scenario
+            .faults
+            .iter()
+            .find_map(|fault| fault.kind.node())
+            .or(scenario.leader)
+            .unwrap_or(NodeId(0));
+        list.push((LEADS_FIRST.get(lang).to_owned(), format!("leader={node}")));
     }
     list.push((words::DELAY.get(lang).to_owned(), "network.delay=1,5,10,20,50".to_owned()));
     list.push((words::LOSS.get(lang).to_owned(), "network.loss=0,0.01,0.05,0.1,0.2".to_owned()));
@@ -142,6 +157,7 @@ pub(crate) fn SweepTab(props: &SearchProps) -> Html {
     let (host, lang) = (&props.panel.host, props.panel.lang);
     let scenario = host.read(|session| Rc::clone(session.focused().scenario()));
     let form = use_state(|| SweepForm { seed_count: 200, ..SweepForm::default() });
+    let metric = use_state_eq(|| None);
     let is_own = use_state(|| scenario.sweep.is_some());
     let search = props.searches.get(SearchKind::Sweep);
     let is_running = search.as_ref().is_some_and(|search| search.status == SearchStatus::Running);
@@ -173,13 +189,13 @@ pub(crate) fn SweepTab(props: &SearchProps) -> Html {
                 <p>{ scenario.text.get(lang).to_owned() }</p>
                 <p class="hint">{ texts::OWN.get(lang) }{ " " }<button class="text-button" type="button" onclick={other}>{ texts::OTHER.get(lang) }</button></p>
             } else {
-                { render_form(&props.panel.host, &form, &scenario, lang) }
+                { render_form(&props.panel.host, &form, &metric, &scenario, lang) }
             }
             <div class="search-line">
                 // The button stays the same element, so that it keeps the focus when its meaning changes.
                 { if is_running { cancel_button(props, SearchKind::Sweep) } else if !*is_own && form.has_duplicate_field() { html! { <p class="trouble" role="alert">{ texts::SAME_FIELD.get(lang) }</p> } } else { render_icon_button(lang, name, Icon::Play, search.is_none(), start) } }
             </div>
-            <div>{ search.map(|search| render_status(props, &search)) }</div>
+            <div>{ search.map(|search| render_status(props, &search, &metric)) }</div>
             <PublishedExperiments host={host.clone()} {lang} on_open={is_own.setter()} />
         </div>
     }
@@ -237,7 +253,13 @@ fn with_capped_seeds(scenario: &Scenario) -> Scenario {
     capped
 }
 
-fn render_form(host: &Host, form: &UseStateHandle<SweepForm>, scenario: &Scenario, lang: Lang) -> Html {
+fn render_form(
+    host: &Host,
+    form: &UseStateHandle<SweepForm>,
+    metric: &ChosenMetric,
+    scenario: &Scenario,
+    lang: Lang,
+) -> Html {
     let set = |change: fn(&mut SweepForm, String)| {
         let form = form.clone();
         Callback::from(move |text: String| {
@@ -246,16 +268,21 @@ fn render_form(host: &Host, form: &UseStateHandle<SweepForm>, scenario: &Scenari
             form.set(next);
         })
     };
-    let text = |label: Text, value: &String, on_input: &Callback<String>| {
-        let oninput = on_input.reform(|event: InputEvent| input_value(&event));
-        html! { <input type="text" class="text-box" aria-label={label.get(lang)} spellcheck="false" autocomplete="off" autocapitalize="off" value={value.clone()} {oninput} /> }
-    };
     let fields = suggested_fields(host, scenario, lang);
     let names = |offers: &[FormPreset<String>]| {
         offers.iter().map(|(name, _)| name.clone().into()).collect::<Vec<AttrValue>>()
     };
     let row = |label: Text, value: &String, on_input: Callback<String>| {
-        let chosen = fields.iter().position(|(_, offer)| field_path(offer) == field_path(value)).unwrap_or(0);
+        let is_chosen = |offer: &String| value.contains('=') && field_path(offer) == field_path(value);
+        let chosen = fields.iter().position(|(_, offer)| is_chosen(offer)).unwrap_or(0);
+        // The picker names a suggested field, so the box has only its values.
+        let (path, values) =
+            value.split_at(value.find('=').filter(|_| chosen > 0).map_or(0, |index| index + 1));
+        let path = path.to_owned();
+        let oninput = on_input.reform(move |event: InputEvent| {
+            let text = input_value(&event);
+            if text.contains('=') { text } else { format!("{path}{text}") }
+        });
         let pick = {
             let (fields, on_input) = (fields.clone(), on_input.clone());
             Callback::from(move |place: usize| {
@@ -266,18 +293,23 @@ fn render_form(host: &Host, form: &UseStateHandle<SweepForm>, scenario: &Scenari
             <div class="row sweep-row">
                 <span class="row-label">{ label.get(lang) }</span>
                 <Picker label={label.get(lang)} options={names(&fields)} {chosen} on_pick={pick} />
-                { text(texts::VALUES, value, &on_input) }
+                <input type="text" class="text-box" aria-label={texts::VALUES.get(lang)} spellcheck="false" autocomplete="off" autocapitalize="off" value={values.to_owned()} {oninput} />
             </div>
         }
     };
     let measures = suggested_measurements(scenario, lang);
-    let chosen = measures.iter().position(|(_, [_, to])| *to == form.end_claim).unwrap_or(0);
+    let metrics = SweepMetric::ALL.map(|metric| metric_label_and_unit(metric).0.get(lang).into());
+    let options: Vec<AttrValue> =
+        measures.iter().map(|(name, _)| name.clone().into()).chain(metrics).collect();
+    let timed = measures.iter().position(|(_, [_, to])| *to == form.end_claim).filter(|place| *place > 0);
+    let chosen = timed.or(metric.map(|metric| measures.len() + metric as usize)).unwrap_or(0);
     let pick = {
-        let (form, measures) = (form.clone(), measures.clone());
+        let (form, metric) = (form.clone(), metric.setter());
         Callback::from(move |place: usize| {
-            if let Some((_, [from, to])) = measures.get(place) {
-                form.set(SweepForm { start_claim: from.clone(), end_claim: to.clone(), ..(*form).clone() });
-            }
+            let [start_claim, end_claim] =
+                measures.get(place).map(|(_, claims)| claims.clone()).unwrap_or_default();
+            form.set(SweepForm { start_claim, end_claim, ..(*form).clone() });
+            metric.set(place.checked_sub(measures.len()).map(|place| SweepMetric::ALL[place]));
         })
     };
     let seeds = {
@@ -298,17 +330,13 @@ fn render_form(host: &Host, form: &UseStateHandle<SweepForm>, scenario: &Scenari
             </div>
             <div class="row sweep-row">
                 <span class="row-label">{ texts::MEASURE.get(lang) }</span>
-                <Picker label={texts::MEASURE.get(lang)} options={measures.iter().map(|(name, _)| name.clone().into()).collect::<Vec<AttrValue>>()} {chosen} on_pick={pick} />
-                if !form.end_claim.is_empty() {
-                    { text(texts::FROM, &form.start_claim, &set(|form, text| form.start_claim = text)) }
-                    { text(texts::TO, &form.end_claim, &set(|form, text| form.end_claim = text)) }
-                }
+                <Picker label={texts::MEASURE.get(lang)} {options} {chosen} on_pick={pick} />
             </div>
         </div>
     }
 }
 
-fn render_status(props: &SearchProps, search: &BackgroundSearch) -> Html {
+fn render_status(props: &SearchProps, search: &BackgroundSearch, metric: &ChosenMetric) -> Html {
     let lang = props.panel.lang;
     if let Some(why) = error_message(search, lang) {
         return html! { <p class="trouble" role="alert">{ why }</p> };
@@ -355,7 +383,7 @@ fn render_status(props: &SearchProps, search: &BackgroundSearch) -> Html {
             { render_search_title(search, lang) }
             <p class="search-said" aria-hidden="true">{ status.clone() }</p>
             <div class="search-line">{ is_running.then(|| render_progress_bar(lang, texts::SWEEP, Some(*done as f64 / (*of).max(1) as f64))) }</div>
-            <SweepResults host={props.panel.host.clone()} rows={rows.clone()} {document} {open} {lang} />
+            <SweepResults host={props.panel.host.clone()} rows={rows.clone()} {document} {open} metric={metric.clone()} {lang} />
             <div>{ render_skipped_checks(props) }</div>
             <p class="hint">{ texts::ELSEWHERE.get(lang) }{ " " }<button class="text-button" type="button" onclick={save}>{ texts::SAVE.get(lang) }</button></p>
         </div>
@@ -370,13 +398,14 @@ struct SweepResultsProps {
     document: AttrValue,
     /// Opens one run of the sweep, given the index of its result row and its run number.
     open: Callback<(usize, u64)>,
+    metric: ChosenMetric,
     lang: Lang,
 }
 
 /// Shows a sweep's results so far, either as a grid or as curves, bars and a table.
 #[component]
 fn SweepResults(props: &SweepResultsProps) -> Html {
-    let &SweepResultsProps { ref host, ref rows, ref document, ref open, lang } = props;
+    let &SweepResultsProps { ref host, ref rows, ref document, ref open, ref metric, lang } = props;
     let known = use_memo((document.clone(), lang), |(document, lang)| {
         from_json(document).map_or_else(|_| Vec::new(), |of| suggested_fields(host, &of, *lang))
     });
@@ -386,15 +415,15 @@ fn SweepResults(props: &SweepResultsProps) -> Html {
         offer.map_or_else(|| path.to_owned(), |(name, _)| name.clone())
     };
     if let Some([down, across]) = &grid_axes(rows) {
-        return render_grid(rows, [down, across], open, &named, lang);
+        return render_grid(rows, **metric, [down, across], open, &named, lang);
     }
     html! {
         <>
             if rows.iter().any(|row| row.timed > 0) { { render_cdf_chart(rows, open, lang) } }
             if rows.iter().all(|row| row.published.is_empty()) {
-                <SweepBars rows={rows.clone()}  {open} {lang} />
+                <SweepBars rows={rows.clone()} metric={metric.clone()} {open} {lang} />
             }
-            { render_table(rows, open, &named, lang) }
+            { render_table(rows, **metric, open, &named, lang) }
         </>
     }
 }

@@ -1,11 +1,12 @@
 //! The results of a sweep as a table, or as a grid of two varied fields.
 
+use super::bars::metric_label_and_unit;
 use super::curves::CURVES_MAX;
 use crate::dialogs::search::format_count;
 use crate::words::{self, localize, sweep as texts};
 use quorate::model::Lang;
-use quorate::sweep::RunOutcome;
-use quorate::task::{ReproducedResult, SweepRow};
+use quorate::sweep::{RunOutcome, SweepMetric};
+use quorate::task::{MetricStatistics, ReproducedResult, SweepRow};
 use yew::prelude::*;
 
 /// The maximum number of characters that the sweep table shows for a varied field's value.
@@ -73,6 +74,7 @@ fn varied_field_paths(rows: &[SweepRow]) -> Vec<&str> {
 
 pub(super) fn render_table(
     rows: &[SweepRow],
+    metric: Option<SweepMetric>,
     open: &Callback<(usize, u64)>,
     field_label: &dyn Fn(&str) -> String,
     lang: Lang,
@@ -96,12 +98,19 @@ pub(super) fn render_table(
                 html! { { localize(texts::ONLY, lang, &[("n", &format_count(row.timed)), ("m", &format_count(row.runs))]) } }
             }
         };
+        let statistics = metric.map(|metric| match row.figures[metric as usize] {
+            Some(MetricStatistics { least, median, mean, most }) => html! {
+                for (value, run) in [least, median, mean, most] { <td>{ opens(place, run, format_metric(metric, value), "") }</td> }
+            },
+            None => html! { <td colspan="4">{ "–" }</td> },
+        });
         let published = row.published.iter().map(|figure| render_published_comparison(figure, lang));
         html! {
             <tr key={place}>
                 { for fields.iter().map(|field| html! { <th key={(*field).to_owned()} scope="row"><i class={hue.clone()} />{ format_field_value(row, field) }</th> }) }
                 <td>{ opens(place, row.worst().1, describe_outcomes(row, lang), row_css_class(row)) }</td>
                 if is_timed { <td>{ time(50) }</td><td>{ time(90) }</td> }
+                { statistics }
                 if is_published { <td class="sweep-theirs">{ for published }</td> }
             </tr>
         }
@@ -113,6 +122,11 @@ pub(super) fn render_table(
                     { for fields.iter().map(|field| html! { <th key={(*field).to_owned()} scope="col">{ field_label(field) }</th> }) }
                     <th scope="col">{ texts::COL_OUTCOME.get(lang) }</th>
                     if is_timed { <th scope="col">{ texts::COL_MEDIAN.get(lang) }</th><th scope="col">{ texts::COL_NINETY.get(lang) }</th> }
+                    if let Some(metric) = metric {
+                        for name in [texts::COL_LEAST, texts::COL_MEDIAN, texts::COL_MEAN, texts::COL_MOST] {
+                            <th scope="col"><small>{ metric_label_and_unit(metric).0.get(lang) }</small><br />{ name.get(lang) }</th>
+                        }
+                    }
                     if is_published { <th scope="col">{ texts::COL_THEIRS.get(lang) }</th> }
                 </tr></thead>
                 <tbody>{ for rows.iter().enumerate().map(row) }</tbody>
@@ -121,19 +135,30 @@ pub(super) fn render_table(
     }
 }
 
+fn format_metric(metric: SweepMetric, value: f64) -> String {
+    let (_, unit) = metric_label_and_unit(metric);
+    words::format_number(value, if value < 100.0 { 2 } else { 0 }) + unit
+}
+
 /// Formats a field's value in a row, or returns an empty string if the row does not vary that field.
 fn format_field_value(row: &SweepRow, field: &str) -> String {
     let known = row.vary.iter().find(|(path, _)| path == field);
-    known.map(|(_, value)| format_value_label(value)).unwrap_or_default()
+    known.map(|(_, value)| format_value_label(field, value)).unwrap_or_default()
 }
 
 /// Formats a varied value as a label. A fraction keeps three decimals, or three significant digits if it is small.
-pub(super) fn format_value_label(value: &str) -> String {
+pub(super) fn format_value_label(path: &str, value: &str) -> String {
+    if path.starts_with("settings.")
+        && let Some(range) = value.strip_prefix('[').and_then(|rest| rest.strip_suffix(']'))
+    {
+        return range.replace(',', "–");
+    }
     match value.parse::<f64>() {
         Ok(number) if number.fract() != 0.0 => {
             words::format_number(number, (2.0 - number.abs().log10().floor()).max(3.0) as usize)
         }
         Ok(_) | Err(_) => {
+            let value = value.trim_matches('"');
             words::truncate_with_ellipsis(value, VALUE_CHARS_MAX).unwrap_or_else(|| value.to_owned())
         }
     }
@@ -155,12 +180,14 @@ pub(super) fn grid_axes(rows: &[SweepRow]) -> Option<[Vec<&str>; 2]> {
         }
         values
     };
-    Some([side(0), side(1)]).filter(|[down, across]| rows.len() == down.len() * across.len())
+    Some([side(0), side(1)])
+        .filter(|[down, across]| rows.len() == down.len() * across.len() && down.len().min(across.len()) > 1)
 }
 
 /// Renders two varied fields as a grid. Each cell is one combination of values, and opens its worst run.
 pub(super) fn render_grid(
     rows: &[SweepRow],
+    metric: Option<SweepMetric>,
     [down, across]: [&[&str]; 2],
     open: &Callback<(usize, u64)>,
     named: &dyn Fn(&str) -> String,
@@ -173,10 +200,14 @@ pub(super) fn render_grid(
         else {
             return html! { <td key={other.to_owned()} /> };
         };
-        let text = match quantile(row, 50) {
-            Some((ms, _)) => format!("{} ms", words::format_number(ms, 0)),
-            None if is_timed => "–".to_owned(),
-            None => format!("{} %", successful_run_count(row) * 100 / row.runs.max(1)),
+        let text = match (metric, quantile(row, 50)) {
+            (Some(metric), _) => row.figures[metric as usize].map_or_else(
+                || "–".to_owned(),
+                |own| [own.least.0, own.most.0].map(|value| format_metric(metric, value)).join(" – "),
+            ),
+            (None, Some((ms, _))) => format!("{} ms", words::format_number(ms, 0)),
+            (None, None) if is_timed => "–".to_owned(),
+            (None, None) => format!("{} %", successful_run_count(row) * 100 / row.runs.max(1)),
         };
         let (open, run, title) = (open.clone(), row.worst().1, describe_outcomes(row, lang));
         html! {
@@ -185,14 +216,17 @@ pub(super) fn render_grid(
             </td>
         }
     };
-    let (first, second) =
-        rows.first().map(|row| (named(&row.vary[0].0), named(&row.vary[1].0))).unwrap_or_default();
+    let [first, second] = [0, 1].map(|field| rows[0].vary[field].0.as_str());
+    let (caption, what) = match metric {
+        Some(metric) => (texts::GRID_METRIC, metric_label_and_unit(metric).0.get(lang)),
+        None => (if is_timed { texts::GRID_TIME } else { texts::GRID }, ""),
+    };
     html! {
         <div class="compare-scroll" tabindex="0" role="group" aria-label={texts::SWEEP.get(lang)}>
             <table class="compare sweep-grid">
-                <caption>{ localize(if is_timed { texts::GRID_TIME } else { texts::GRID }, lang, &[("down", &first), ("across", &second)]) }</caption>
-                <thead><tr><td />{ for across.iter().map(|value| html! { <th key={(*value).to_owned()} scope="col">{ format_value_label(value) }</th> }) }</tr></thead>
-                <tbody>{ for down.iter().map(|one| html! { <tr key={(*one).to_owned()}><th scope="row">{ format_value_label(one) }</th>{ for across.iter().map(|other| cell(one, other)) }</tr> }) }</tbody>
+                <caption>{ localize(caption, lang, &[("down", &named(first)), ("across", &named(second)), ("what", what)]) }</caption>
+                <thead><tr><td />{ for across.iter().map(|value| html! { <th key={(*value).to_owned()} scope="col">{ format_value_label(second, value) }</th> }) }</tr></thead>
+                <tbody>{ for down.iter().map(|one| html! { <tr key={(*one).to_owned()}><th scope="row">{ format_value_label(first, one) }</th>{ for across.iter().map(|other| cell(one, other)) }</tr> }) }</tbody>
             </table>
         </div>
     }

@@ -25,6 +25,24 @@ test("a field is varied, the time is measured, and a result opens its run", asyn
   await traceAfter(page, before);
 });
 
+test("election timeouts are swept without JSON, and the longest outage opens its run", async ({ page }) => {
+  const before = await open(page, "./#scenario=raft/leader-crash");
+  await manyRuns(page);
+  await dialog(page).getByRole("combobox", { name: "Vary" }).selectOption("Election timeout");
+  await dialog(page).getByRole("textbox", { name: "Field and values" }).first().fill("150-300, 200ms-0.4s");
+  await dialog(page).getByRole("combobox", { name: "Measure" }).selectOption("Needless elections");
+  await dialog(page).getByRole("spinbutton", { name: "Runs per value" }).fill("20");
+  await page.keyboard.press("Tab");
+  await dialog(page).getByRole("button", { name: "Start" }).click();
+  await expect(dialog(page)).toContainText("Runs: 40");
+  await expect(dialog(page).getByRole("rowheader")).toHaveText(["150–300", "200–400"]);
+  const cells = dialog(page).getByRole("row").nth(1).getByRole("cell");
+  await expect(cells).toHaveText(["20 fine", "0", "0", "0", "0"]);
+  await dialog(page).getByRole("combobox", { name: "Measure" }).selectOption("Longest outage");
+  await cells.last().getByRole("button", { name: /^Open a run: \d{3} ms$/ }).click();
+  await traceAfter(page, before);
+});
+
 test("what cannot be varied is said before anything is run", { tag: "@full" }, async ({ page }) => {
   await open(page, "./#scenario=raft/leader-crash");
   await manyRuns(page);
