@@ -299,6 +299,42 @@ fn a_long_gap_on_slow_or_lossy_links_is_an_outage() {
 }
 
 #[test]
+fn loss_on_some_links_is_blamed_only_if_writes_need_them() {
+    let with = |senders: &[&str]| {
+        json!({"protocol": "abd", "nodes": 3, "duration": 5000, "clients": [{"target": "S1"}],
+            "faults": [{"loss": {"from": senders, "rate": 0.95}, "from": 500, "until": 3000}]})
+    };
+    assert_eq!(summary(with(&["S3"])).outages, []);
+    let text = narration(with(&["S2", "S3"]));
+    assert_has(&text, "Links from S2 and S3 to S1, S2 and S3 start dropping 95% of packets.");
+    assert_has(&text, "some links drop 95% of packets");
+}
+
+#[test]
+fn total_loss_on_some_links_is_judged_like_a_cut() {
+    for entry in quorate::catalogue::PROTOCOLS.iter().filter(|entry| !entry.fifo) {
+        for (from, to) in
+            [(&["S1"][..], &["S2"][..]), (&["S1"], &["S2", "S3"]), (&["S1", "S2", "S3"], &["S2", "S3"])]
+        {
+            let judged = |mut fault: Value| {
+                fault["from"] = json!(300);
+                let document = json!({"protocol": entry.id, "weights": entry.sandbox.weights, "duration": 4000,
+                    "network": {"delay": 5}, "faults": [fault]});
+                let summary = summary(document);
+                (summary.verdict.outcome(), causes(&summary))
+            };
+            let lossy = judged(json!({"loss": {"from": from, "to": to, "rate": 1}}));
+            assert_eq!(
+                lossy,
+                judged(json!({"cut": {"from": from, "to": to}})),
+                "{} {from:?} {to:?}",
+                entry.id
+            );
+        }
+    }
+}
+
+#[test]
 fn lock_clients_that_are_cut_off_are_no_replicas() {
     let text = narration(json!({"protocol": "lock-service", "weights": [1, 1, 1, 0, 0, 0],
         "clients": [{"target": "S4", "retry": 1000}], "faults": [{"partition": [["S4", "S5"]], "from": 1000, "until": 1800}]}));

@@ -54,7 +54,7 @@ fn odd_fault(dice: &mut Dice) -> Fault {
         2 => FaultKind::Partition { groups: (0..dice.below(4)).map(|_| odd_set(dice)).collect() },
         3 => FaultKind::Cut { from: odd_set(dice), to: odd_set(dice) },
         4 => FaultKind::Slow { from: odd_set(dice), to: odd_set(dice), extra: odd_delay(dice) },
-        5 => FaultKind::Loss { ppm: odd(dice) as u32 },
+        5 => FaultKind::Loss { links: Some((odd_set(dice), odd_set(dice))), ppm: odd(dice) as u32 },
         _ => FaultKind::Jump { nodes: odd_set(dice), by_ms: odd(dice) as i32 },
     };
     Fault::new(kind, Time(odd(dice)), (dice.below(2) == 0).then(|| Time(odd(dice))))

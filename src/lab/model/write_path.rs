@@ -39,8 +39,13 @@ pub enum OutageCause {
     ShardsDisconnected,
     /// Writes time out on links with this round-trip time.
     SlowLinks(Span),
-    /// Writes time out on links that lose this share of their messages, in parts per million.
-    LossyLinks(u32),
+    /// Writes time out on links that lose messages.
+    LossyLinks {
+        /// The share of messages lost, in parts per million.
+        ppm: u32,
+        /// Whether every link loses this share, and not only some that writes need.
+        is_everywhere: bool,
+    },
     /// Writes wait for the stalled disks of these nodes.
     DiskStalled(NodeSet),
     /// Roles and links are in order again, but a write still waits for a node's timer.
@@ -74,7 +79,7 @@ impl OutageCause {
             Self::ClientsCutOff(_) => "clients-cut-off",
             Self::ShardsDisconnected => "shard-unreachable",
             Self::SlowLinks(_) => "slow-links",
-            Self::LossyLinks(_) => "message-loss",
+            Self::LossyLinks { .. } => "message-loss",
             Self::DiskStalled(_) => "disk-stalled",
             Self::Recovering => "recovering",
             Self::Other => "other",

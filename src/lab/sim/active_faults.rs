@@ -13,7 +13,9 @@ pub struct ActiveFaults {
     /// The senders, receivers and added delay of each active slowdown.
     slow_fault_indices: Vec<(NodeSet, NodeSet, Delay)>,
     /// The additional loss on every link, in parts per million.
-    loss_ppm: u32,
+    pub(super) common_loss_ppm: u32,
+    /// The senders, receivers and rate of each active loss that is limited to some links.
+    pub(super) link_losses: Vec<(NodeSet, NodeSet, u32)>,
     crashed: NodeSet,
     paused: NodeSet,
     stalled_disks: NodeSet,
@@ -55,7 +57,8 @@ impl ActiveFaults {
         let everyone = NodeSet::full(nodes);
         self.unreachable_by_sender.fill(NodeSet::EMPTY);
         self.slow_fault_indices.clear();
-        (self.loss_ppm, self.crashed, self.paused, self.stalled_disks) = Default::default();
+        self.link_losses.clear();
+        (self.common_loss_ppm, self.crashed, self.paused, self.stalled_disks) = Default::default();
         for open in &self.fault_indices {
             match &faults[usize::from(*open)].kind {
                 FaultKind::Partition { groups } => {
@@ -77,7 +80,10 @@ impl ActiveFaults {
                 FaultKind::Slow { from, to, extra } => {
                     self.slow_fault_indices.push((*from, *to, extra.clone()))
                 }
-                FaultKind::Loss { ppm } => self.loss_ppm = self.loss_ppm.saturating_add(*ppm).min(1_000_000),
+                FaultKind::Loss { links: None, ppm } => {
+                    self.common_loss_ppm = self.common_loss_ppm.saturating_add(*ppm)
+                }
+                FaultKind::Loss { links: Some((from, to)), ppm } => self.link_losses.push((*from, *to, *ppm)),
                 FaultKind::Crash { node, .. } => _ = self.crashed.insert(*node),
                 FaultKind::Pause { node } => _ = self.paused.insert(*node),
                 FaultKind::DiskStall { node } => _ = self.stalled_disks.insert(*node),
@@ -98,10 +104,12 @@ impl ActiveFaults {
         self.unreachable_by_sender[from.index()].minus(NodeSet::only(from))
     }
 
-    /// The additional loss on every link, in parts per million.
-    #[must_use]
-    pub(crate) const fn loss_ppm(&self) -> u32 {
-        self.loss_ppm
+    /// Returns the loss that active faults add to a link, in parts per million. The sum may exceed a million.
+    pub(super) fn added_loss_ppm(&self, from: NodeId, to: NodeId) -> u32 {
+        self.link_losses
+            .iter()
+            .filter(|(senders, receivers, _)| senders.contains(from) && receivers.contains(to))
+            .fold(self.common_loss_ppm, |sum, (.., ppm)| sum.saturating_add(*ppm))
     }
 
     /// The nodes that are down or paused.

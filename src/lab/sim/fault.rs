@@ -141,8 +141,10 @@ pub enum FaultKind {
         /// The additional delay.
         extra: Delay,
     },
-    /// All links lose messages.
+    /// Links lose messages at random.
     Loss {
+        /// The senders and the recipients, or `None` for all links, however many nodes there are.
+        links: Option<(NodeSet, NodeSet)>,
         /// The share of messages lost, in parts per million.
         ppm: u32,
     },
@@ -160,6 +162,12 @@ impl FaultKind {
     #[must_use]
     pub const fn crash(node: NodeId) -> Self {
         Self::Crash { node, amnesia: false, shutdown: Shutdown::Killed }
+    }
+
+    /// Creates a loss of this share of the messages on all links, in parts per million.
+    #[must_use]
+    pub const fn loss(ppm: u32) -> Self {
+        Self::Loss { links: None, ppm }
     }
 
     /// Returns the key that identifies this kind in documents, which is also its CSS class.
@@ -207,6 +215,33 @@ impl FaultKind {
             | Self::Slow { .. }
             | Self::Loss { .. }
             | Self::Jump { .. } => {}
+        }
+        kind
+    }
+
+    /// Returns the senders and the recipients of a fault that names them.
+    #[must_use]
+    pub const fn links(&self) -> Option<(NodeSet, NodeSet)> {
+        match self {
+            Self::Cut { from, to } | Self::Slow { from, to, .. } => Some((*from, *to)),
+            Self::Loss { links, .. } => *links,
+            Self::Crash { .. }
+            | Self::Pause { .. }
+            | Self::AgentPause { .. }
+            | Self::DiskStall { .. }
+            | Self::Partition { .. }
+            | Self::Jump { .. } => None,
+        }
+    }
+
+    /// Returns a copy of a cut, a delay or a loss that applies to other links. Other faults are copied unchanged.
+    #[must_use]
+    pub fn with_links(&self, senders: NodeSet, recipients: NodeSet) -> Self {
+        let mut kind = self.clone();
+        if let Self::Cut { from, to } | Self::Slow { from, to, .. } = &mut kind {
+            (*from, *to) = (senders, recipients);
+        } else if let Self::Loss { links, .. } = &mut kind {
+            *links = Some((senders, recipients));
         }
         kind
     }
@@ -295,9 +330,11 @@ impl FaultKind {
             | Self::Pause { node }
             | Self::AgentPause { node }
             | Self::DiskStall { node } => NodeSet::only(*node),
-            Self::Cut { from, to } | Self::Slow { from, to, .. } => from.or(*to),
+            Self::Cut { from, to }
+            | Self::Slow { from, to, .. }
+            | Self::Loss { links: Some((from, to)), .. } => from.or(*to),
             Self::Jump { nodes, .. } => *nodes,
-            Self::Partition { .. } | Self::Loss { .. } => NodeSet::full(count),
+            Self::Partition { .. } | Self::Loss { links: None, .. } => NodeSet::full(count),
         }
     }
 
@@ -308,12 +345,14 @@ impl FaultKind {
             Self::Partition { groups } => {
                 groups.iter().copied().min_by_key(|group| group.len()).unwrap_or_default()
             }
-            Self::Cut { from, .. } | Self::Slow { from, .. } => *from,
+            Self::Cut { from, .. } | Self::Slow { from, .. } | Self::Loss { links: Some((from, _)), .. } => {
+                *from
+            }
             Self::Crash { .. }
             | Self::Pause { .. }
             | Self::AgentPause { .. }
             | Self::DiskStall { .. }
-            | Self::Loss { .. }
+            | Self::Loss { links: None, .. }
             | Self::Jump { .. } => self.affected_nodes(count),
         }
     }

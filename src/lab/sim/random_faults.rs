@@ -50,6 +50,6 @@ fn random_fault_kind(stream: &mut RandomStream, nodes: usize) -> FaultKind {
             let (from, to) = (random_nodes(stream), random_nodes(stream));
             FaultKind::Slow { from, to, extra: Delay::Exponential { mean: 60_000.0 } }
         }
-        _ => FaultKind::Loss { ppm: 50_000 + stream.below(400_000) as u32 },
+        _ => FaultKind::loss(50_000 + stream.below(400_000) as u32),
     }
 }

@@ -28,21 +28,28 @@ impl<'a> Reachability<'a> {
 
     /// The share of packets that are lost on every link, in parts per million.
     #[must_use]
-    pub fn loss_ppm(self) -> u32 {
-        (self.faults.loss_ppm() + self.plan.network.loss_ppm).min(TOTAL_LOSS_PPM)
+    pub fn common_loss_ppm(self) -> u32 {
+        self.faults.common_loss_ppm.saturating_add(self.plan.network.loss_ppm).min(TOTAL_LOSS_PPM)
+    }
+
+    /// The share of packets that are lost on the link from one node to another, in parts per million.
+    #[must_use]
+    pub fn loss_ppm(self, from: NodeId, to: NodeId) -> u32 {
+        self.faults.added_loss_ppm(from, to).saturating_add(self.plan.network.loss_ppm).min(TOTAL_LOSS_PPM)
     }
 
     /// Whether every message between nodes is lost. This is never true for TCP-like links, which retransmit and are
     /// merely slow.
     #[must_use]
     pub(crate) fn loses_all_messages(self) -> bool {
-        !self.plan.network.fifo && self.loss_ppm() == TOTAL_LOSS_PPM
+        !self.plan.network.fifo && self.common_loss_ppm() == TOTAL_LOSS_PPM
     }
 
     /// Whether the link from one node to another delivers messages, whether or not these nodes are up.
     #[must_use]
     fn is_link_up(self, from: NodeId, to: NodeId) -> bool {
-        from == to || !self.loses_all_messages() && !self.faults.cuts(from, to)
+        let is_lost = !self.plan.network.fifo && self.loss_ppm(from, to) == TOTAL_LOSS_PPM;
+        from == to || !is_lost && !self.faults.cuts(from, to)
     }
 
     /// The nodes that receive a node's messages, itself included; none if it is down or paused.
@@ -60,39 +67,36 @@ impl<'a> Reachability<'a> {
         self.receivers(node).iter().filter(|other| self.is_link_up(*other, node)).collect()
     }
 
-    /// Returns the connected peers whose round-trip time is less than `time`.
+    /// Returns the distinct values of at least `least` that `measure` gives for two connected nodes, in ascending order.
     #[must_use]
-    pub fn peers_within_round_trip(self, node: NodeId, time: Span) -> NodeSet {
-        self.connected_peers(node)
-            .iter()
-            .filter(|peer| *peer == node || self.round_trip(node, *peer) < time)
-            .collect()
-    }
-
-    /// Returns the distinct slow round-trip times between connected nodes, in ascending order.
-    #[must_use]
-    pub fn slow_round_trips(self) -> Vec<Span> {
+    pub fn link_measures(self, least: u64, measure: &dyn Fn(NodeId, NodeId) -> u64) -> Vec<u64> {
         let of_node = |node| {
             self.connected_peers(node)
                 .iter()
                 .filter(move |peer| *peer > node)
-                .map(move |peer| self.round_trip(node, peer))
+                .map(move |peer| measure(node, peer))
         };
-        let mut slow = Vec::from_iter(
-            self.running_nodes.iter().flat_map(of_node).filter(|time| *time >= SLOW_ROUND_TRIP),
-        );
-        slow.sort_by_cached_key(|time| time.0);
-        slow.dedup();
-        slow
+        let mut values =
+            Vec::from_iter(self.running_nodes.iter().flat_map(of_node).filter(|value| *value >= least));
+        values.sort_by_cached_key(|value| *value);
+        values.dedup();
+        values
+    }
+
+    /// Returns the distinct slow round-trip times between connected nodes, in µs and in ascending order.
+    #[must_use]
+    pub fn slow_round_trips(self) -> Vec<u64> {
+        self.link_measures(SLOW_ROUND_TRIP.0, &|node, peer| self.round_trip(node, peer).0)
     }
 
     /// Returns a rarely exceeded bound on the round-trip time between two nodes, including slow-link faults and
     /// retransmissions.
-    fn round_trip(self, node: NodeId, other: NodeId) -> Span {
-        let loss = if self.plan.network.fifo { self.loss_ppm() } else { 0 };
-        let resends =
-            loss.checked_div(TOTAL_LOSS_PPM - loss).map_or(RESENDS_MAX, |mean| mean.min(RESENDS_MAX));
+    #[must_use]
+    pub fn round_trip(self, node: NodeId, other: NodeId) -> Span {
         let one_way = |from, to| {
+            let loss = if self.plan.network.fifo { self.loss_ppm(from, to) } else { 0 };
+            let resends =
+                loss.checked_div(TOTAL_LOSS_PPM - loss).map_or(RESENDS_MAX, |mean| mean.min(RESENDS_MAX));
             let extra = self.faults.added_delays(from, to).map(|delay| delay.seldom_exceeded(false).0);
             self.plan.link_delay(from, to).seldom_exceeded(false).0 * u64::from(1 + 2 * resends)
                 + extra.sum::<u64>()

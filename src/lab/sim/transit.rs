@@ -35,7 +35,7 @@ impl TransitOutcome {
     ) -> Self {
         let network = &plan.network;
         let (mut delay, mut loss_reason) = (distribution.draw(stream), None);
-        let loss_ppm = network.loss_ppm.saturating_add(active_faults.loss_ppm());
+        let loss_ppm = network.loss_ppm.saturating_add(active_faults.added_loss_ppm(from, to));
         if network.fifo {
             for _ in 0..RESENDS_MAX {
                 if !stream.chance(loss_ppm) {

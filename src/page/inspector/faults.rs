@@ -262,6 +262,17 @@ fn render_kind_specific_fields(props: &FaultCardProps) -> Html {
         let change = Callback::from(move |nodes| set(make(nodes), None));
         html! { <NodeCheckboxes host={props.host.clone()} label={label.get(lang)} {nodes} count={props.nodes} on_change={change} /> }
     };
+    let link_pickers = || {
+        let (all, one, other) =
+            (NodeSet::full(props.nodes), props.fault.kind.clone(), props.fault.kind.clone());
+        let (from, to) = one.links().unwrap_or((all, all));
+        html! {
+            <>
+                { set_picker(words::SENDERS, from, Rc::new(move |from| one.with_links(from, to))) }
+                { set_picker(words::RECEIVERS, to, Rc::new(move |to| other.with_links(from, to))) }
+            </>
+        }
+    };
     match kind {
         FaultKind::Crash { node, amnesia, shutdown } => {
             let switch = {
@@ -288,27 +299,25 @@ fn render_kind_specific_fields(props: &FaultCardProps) -> Html {
             };
             html! { <div>{ for (0..groups.len()).map(group) }</div> }
         }
-        FaultKind::Cut { from, to } => html! {
-            <div>
-                { set_picker(words::SENDERS, from, Rc::new(move |from| FaultKind::Cut { from, to })) }
-                { set_picker(words::RECEIVERS, to, Rc::new(move |to| FaultKind::Cut { from, to })) }
-            </div>
-        },
+        FaultKind::Cut { .. } => html! { <div>{ link_pickers() }</div> },
         FaultKind::Slow { from, to, extra } => {
             let change = {
                 let set = set.clone();
                 Callback::from(move |(extra, gesture)| set(FaultKind::Slow { from, to, extra }, gesture))
             };
-            let (one, other) = (extra.clone(), extra.clone());
             html! {
                 <div>
-                    { set_picker(words::SENDERS, from, Rc::new(move |from| FaultKind::Slow { from, to, extra: one.clone() })) }
-                    { set_picker(words::RECEIVERS, to, Rc::new(move |to| FaultKind::Slow { from, to, extra: other.clone() })) }
+                    { link_pickers() }
                     <DelayEditor host={props.host.clone()} label={words::SLOWER_BY.get(lang)} delay={extra} {lang} on_change={change} />
                 </div>
             }
         }
-        FaultKind::Loss { ppm } => loss_slider(props, ppm, set),
+        FaultKind::Loss { links, ppm } => {
+            let set = set.clone();
+            let slider =
+                loss_slider(props, ppm, move |ppm, gesture| set(FaultKind::Loss { links, ppm }, gesture));
+            html! { <div>{ link_pickers() }{ slider }</div> }
+        }
         FaultKind::Jump { nodes, by_ms } => {
             let change = {
                 let set = set.clone();
@@ -336,11 +345,11 @@ fn render_kind_specific_fields(props: &FaultCardProps) -> Html {
 }
 
 /// Renders the slider for the percentage of messages that a fault drops.
-fn loss_slider(props: &FaultCardProps, ppm: u32, set: impl Fn(FaultKind, Option<u32>) + 'static) -> Html {
+fn loss_slider(props: &FaultCardProps, ppm: u32, set: impl Fn(u32, Option<u32>) + 'static) -> Html {
     let lang = props.lang;
     let text = words::format_ppm_as_percent(ppm);
     let slide = Callback::from(move |(value, gesture): (u64, u32)| {
-        set(FaultKind::Loss { ppm: value as u32 * 10_000 }, Some(gesture));
+        set(value as u32 * 10_000, Some(gesture));
     });
     html! {
         <div class="row">

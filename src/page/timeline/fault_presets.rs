@@ -54,7 +54,7 @@ pub(crate) const FAULT_PRESETS: [FaultPreset; 8] = [
     FaultPreset {
         name: words::ADD_LOSS,
         help: words::LOSS_HELP,
-        create_fault: |_, _| FaultKind::Loss { ppm: 333_000 },
+        create_fault: |_, _| FaultKind::loss(333_000),
     },
     FaultPreset {
         name: words::ADD_JUMP,

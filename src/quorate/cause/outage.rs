@@ -47,7 +47,7 @@ impl RunExplainer<'_> {
                 .failed_round(period)
                 .map(Reason::Shortfall)
                 .or_else(|| self.lasting_request_failure().filter(|_| is_lasting)),
-            cause @ (OutageCause::SlowLinks(_) | OutageCause::LossyLinks(_)) => {
+            cause @ (OutageCause::SlowLinks(_) | OutageCause::LossyLinks { .. }) => {
                 Some(Reason::Unavailable(Vec::new(), cause))
             }
             cause @ OutageCause::NoQuorum(_) => Some(

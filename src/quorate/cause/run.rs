@@ -4,7 +4,7 @@ use super::reason::{Reason, Step};
 use super::rules::quorum_reason;
 use crate::explain::Subject;
 use crate::model::picture::Layout;
-use crate::model::{Names, NodeId, NoticeLevel, Time};
+use crate::model::{Names, NodeId, NodeSet, NoticeLevel, Time};
 use crate::rounds::{Round, RoundMessage, RoundResult, Rounds};
 use crate::scenario::{LocalizedText, Scenario};
 use crate::sim::{ActiveFaults, Fault, FaultKind, Record, RecordKind, SimulatedRun};
@@ -142,13 +142,18 @@ impl<'a> RunExplainer<'a> {
     /// Returns the fault that delays a message sent at `at`. On TCP-like links, packet loss also causes a delay.
     pub(super) fn delaying_fault(&self, sender: NodeId, receiver: NodeId, at: Time) -> Option<Impairment> {
         let is_slow = |fault: &Fault| matches!(fault.kind, FaultKind::Slow { from, to, .. } if from.contains(sender) && to.contains(receiver));
-        let resent = || self.packet_loss_at(at).filter(|_| self.cluster.plan().network.fifo);
+        let resent =
+            || self.packet_loss_at(sender, receiver, at).filter(|_| self.cluster.plan().network.fifo);
         self.find_fault((at, at), &is_slow).or_else(resent).filter(|_| sender != receiver)
     }
 
-    /// Returns the packet loss fault that is active at `at`.
-    pub(super) fn packet_loss_at(&self, at: Time) -> Option<Impairment> {
-        self.find_fault((at, at), &|fault| matches!(fault.kind, FaultKind::Loss { .. }))
+    /// Returns the packet loss fault that is active on a link at `at`.
+    pub(super) fn packet_loss_at(&self, sender: NodeId, receiver: NodeId, at: Time) -> Option<Impairment> {
+        let has_link = |(from, to): (NodeSet, NodeSet)| from.contains(sender) && to.contains(receiver);
+        self.find_fault(
+            (at, at),
+            &|fault| matches!(fault.kind, FaultKind::Loss { links, .. } if links.is_none_or(has_link)),
+        )
     }
 
     pub(super) fn record_importance(&self, record: usize) -> NoticeLevel {

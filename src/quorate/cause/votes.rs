@@ -21,7 +21,7 @@ impl RunExplainer<'_> {
             LossReason::Hand => return Some(Obstacle::Dropped),
             LossReason::Cut => cut(),
             LossReason::Down => stop(to),
-            LossReason::Chance => self.packet_loss_at(period.0),
+            LossReason::Chance => self.packet_loss_at(from, to, period.0),
             LossReason::Broken => stop(to).or_else(|| stop(from)).or_else(cut),
         };
         Some(fault.map_or(Obstacle::Lost, Obstacle::Fault))

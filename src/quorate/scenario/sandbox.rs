@@ -47,7 +47,7 @@ impl NetworkCondition {
         let all = NodeSet::full(nodes);
         match self {
             Self::Delay => FaultKind::Slow { from: all, to: all, extra: Delay::Constant(Span::ms(value).0) },
-            Self::Loss => FaultKind::Loss { ppm: (value * PPM_PER_PERCENT) as u32 },
+            Self::Loss => FaultKind::loss((value * PPM_PER_PERCENT) as u32),
         }
     }
 
@@ -58,7 +58,9 @@ impl NetworkCondition {
             (Self::Delay, FaultKind::Slow { from, to, extra: Delay::Constant(us) }) => {
                 (from.and(*to) == NodeSet::full(nodes)).then(|| us.div_ceil(1_000))
             }
-            (Self::Loss, FaultKind::Loss { ppm }) => Some(u64::from(*ppm).div_ceil(PPM_PER_PERCENT)),
+            (Self::Loss, FaultKind::Loss { links: None, ppm }) => {
+                Some(u64::from(*ppm).div_ceil(PPM_PER_PERCENT))
+            }
             _ => None,
         }
     }

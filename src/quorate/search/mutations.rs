@@ -208,11 +208,13 @@ pub(super) fn without_node(best: &Scenario, index: usize) -> Option<Scenario> {
             groups.retain(|group| !group.is_empty());
             !groups.is_empty()
         }
-        FaultKind::Cut { from, to } | FaultKind::Slow { from, to, .. } => {
+        FaultKind::Cut { from, to }
+        | FaultKind::Slow { from, to, .. }
+        | FaultKind::Loss { links: Some((from, to)), .. } => {
             (*from, *to) = (set(*from), set(*to));
             true
         }
-        FaultKind::Loss { .. } => true,
+        FaultKind::Loss { links: None, .. } => true,
         FaultKind::Jump { nodes, .. } => {
             *nodes = set(*nodes);
             !nodes.is_empty()

@@ -171,7 +171,13 @@ pub(super) fn clamp_fault(fault: &Fault, nodes: usize) -> Option<Fault> {
         FaultKind::Slow { from, to, extra } => {
             FaultKind::Slow { from: from.and(everyone), to: to.and(everyone), extra: clamp_delay(extra) }
         }
-        FaultKind::Loss { ppm } => FaultKind::Loss { ppm: clamp_ppm(*ppm) },
+        FaultKind::Loss { links, ppm } => {
+            let links = links.map(|(from, to)| (from.and(everyone), to.and(everyone)));
+            FaultKind::Loss {
+                links: links.filter(|links| *links != (everyone, everyone)),
+                ppm: clamp_ppm(*ppm),
+            }
+        }
         FaultKind::Jump { nodes, by_ms } => {
             let most = JUMP_MAX as i32;
             FaultKind::Jump { nodes: nodes.and(everyone), by_ms: (*by_ms).clamp(-most, most) }

@@ -43,7 +43,7 @@ impl Session {
         Some(fields)
     }
 
-    /// Returns the edits that repair the cut or slow links between `one` and `other` from the playhead on. Other
+    /// Returns the edits that repair the cut, slow or lossy links between `one` and `other` from the playhead on. Other
     /// links are unaffected. If the two sets cover all nodes and `one` is a side of a partition, it joins the
     /// largest other side.
     #[must_use]
@@ -53,28 +53,15 @@ impl Session {
             let replacements = subtract_links(subtract_links(vec![links], one, other), other, one);
             (replacements != [links]).then(|| replacements.into_iter())
         };
-        self.edits_to_end_faults(|kind| match kind {
-            FaultKind::Partition { groups } => {
-                let mut sides: Vec<NodeSet> =
-                    crate::wording::fault::partition_sides(groups, all.len()).collect();
-                sides.remove(sides.iter().position(|side| *side == one && one.or(other) == all)?);
-                let largest = sides.iter().copied().max_by_key(|side| side.len());
-                sides.retain(|side| Some(*side) != largest);
-                Some(Vec::from_iter((!sides.is_empty()).then_some(FaultKind::Partition { groups: sides })))
-            }
-            FaultKind::Cut { from, to } => {
-                Some(others((*from, *to))?.map(|(from, to)| FaultKind::Cut { from, to }).collect())
-            }
-            FaultKind::Slow { from, to, extra } => {
-                let slow = |(from, to)| FaultKind::Slow { from, to, extra: extra.clone() };
-                Some(others((*from, *to))?.map(slow).collect())
-            }
-            FaultKind::Crash { .. }
-            | FaultKind::Pause { .. }
-            | FaultKind::AgentPause { .. }
-            | FaultKind::DiskStall { .. }
-            | FaultKind::Loss { .. }
-            | FaultKind::Jump { .. } => None,
+        self.edits_to_end_faults(|kind| {
+            let FaultKind::Partition { groups } = kind else {
+                return Some(others(kind.links()?)?.map(|(from, to)| kind.with_links(from, to)).collect());
+            };
+            let mut sides: Vec<NodeSet> = crate::wording::fault::partition_sides(groups, all.len()).collect();
+            sides.remove(sides.iter().position(|side| *side == one && one.or(other) == all)?);
+            let largest = sides.iter().copied().max_by_key(|side| side.len());
+            sides.retain(|side| Some(*side) != largest);
+            Some(Vec::from_iter((!sides.is_empty()).then_some(FaultKind::Partition { groups: sides })))
         })
     }
 

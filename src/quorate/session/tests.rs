@@ -34,7 +34,7 @@ fn hits(session: &Session) -> Vec<Option<Time>> {
 }
 
 fn loss(from: u64) -> Fault {
-    Fault::new(FaultKind::Loss { ppm: 1 }, Time::ms(from), Some(Time::ms(from + 5)))
+    Fault::new(FaultKind::loss(1), Time::ms(from), Some(Time::ms(from + 5)))
 }
 
 /// The first message of the run from one node to another.

@@ -24,7 +24,7 @@ const HUNDREDTH: f64 = (crate::model::Mass::UNIT / 100) as f64;
 const LEADERLESS_TIME_MIN: Span = Span::ms(600);
 
 const fn is_network_condition(fault: &Impairment) -> bool {
-    matches!(fault.kind, ImpairmentKind::Slow(..) | ImpairmentKind::Lossy(_))
+    matches!(fault.kind, ImpairmentKind::Slow(..) | ImpairmentKind::Lossy(..))
 }
 
 impl StatusContext<'_> {
@@ -149,7 +149,7 @@ impl StatusContext<'_> {
         let cause = self
             .is_network_impaired_at(self.frame.at)
             .then(|| connectivity.degradation_cause(&self.summary.shards))?;
-        cause.filter(|cause| matches!(cause, OutageCause::SlowLinks(_) | OutageCause::LossyLinks(_)))
+        cause.filter(|cause| matches!(cause, OutageCause::SlowLinks(_) | OutageCause::LossyLinks { .. }))
     }
 
     /// Returns the sides of the current partition. Returns `None` if the run has twins, because a Byzantine node

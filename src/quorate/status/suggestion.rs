@@ -54,7 +54,7 @@ fn suggest_repair(fault: ImpairmentKind, mut sites: impl Iterator<Item = NodeSet
         | ImpairmentKind::Split(_)
         | ImpairmentKind::Unreachable(..)
         | ImpairmentKind::Slow(..)
-        | ImpairmentKind::Lossy(_) => Some(Suggestion::Heal),
+        | ImpairmentKind::Lossy(..) => Some(Suggestion::Heal),
         ImpairmentKind::DiskStalled(node) => Some(Suggestion::RepairDisk(node)),
         ImpairmentKind::WrongClock(_) => None,
     }

@@ -46,7 +46,7 @@ fn describe_faults(facts: &StatusFacts, extra_delay_ms: u64, lang: Lang) -> Vec<
     let is_covered = |kind: &ImpairmentKind| match (kind, facts.network_cause) {
         // The headline gives this fault as the cause.
         (ImpairmentKind::Slow(..), Some(OutageCause::SlowLinks(_)))
-        | (ImpairmentKind::Lossy(_), Some(OutageCause::LossyLinks(_))) => true,
+        | (ImpairmentKind::Lossy(..), Some(OutageCause::LossyLinks { .. })) => true,
         (ImpairmentKind::Paused(node), _) => facts.faults.contains(&ImpairmentKind::Down(*node)),
         _ => facts.sides.is_some() && matches!(kind, ImpairmentKind::CutOff(_)),
     };
@@ -318,7 +318,7 @@ impl StatusContext<'_> {
         let leaders = self.frame.nodes.iter().filter(|node| facts.stale_leaders.contains(node.id));
         let leader = leaders.max_by_key(|node| node.epoch)?;
         // Loss makes no node unreachable, so the votes would not add up to the outage.
-        let is_lossy = facts.faults.iter().any(|fault| matches!(fault, ImpairmentKind::Lossy(_)));
+        let is_lossy = facts.faults.iter().any(|fault| matches!(fault, ImpairmentKind::Lossy(..)));
         let rule = leader
             .rule
             .as_ref()

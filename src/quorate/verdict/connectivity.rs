@@ -358,14 +358,20 @@ impl<'a> Connectivity<'a> {
     pub(crate) fn degradation_cause(&self, shards: &[NodeSet]) -> Option<OutageCause> {
         let (reach, writers) = (Reachability::new(self.run.plan(), &self.faults), self.writable_nodes());
         let is_orphaned = |(node, _): &(NodeId, NodeSet)| self.nodes[node.index()].lacks_controllers();
+        let round_trip = |node, peer| reach.round_trip(node, peer).0;
+        let loss = |node, peer| u64::from(reach.loss_ppm(node, peer).max(reach.loss_ppm(peer, node)));
+        let common_loss = reach.common_loss_ppm();
+        let higher_losses = || reach.link_measures(LOSSY_LINK_PPM_MIN.max(common_loss + 1).into(), &loss);
         if shards.len() > 1 && !writers.is_empty() && self.available_servers(shards).is_empty() {
             Some(OutageCause::ShardsDisconnected)
         } else if !writers.is_empty() && writers.iter().all(is_orphaned) {
             Some(OutageCause::ControllerUnreachable)
-        } else if let Some(round_trip) = self.slowest_required_round_trip(shards) {
-            Some(OutageCause::SlowLinks(round_trip))
-        } else if reach.loss_ppm() >= LOSSY_LINK_PPM_MIN {
-            Some(OutageCause::LossyLinks(reach.loss_ppm()))
+        } else if let Some(us) = self.worst_required_link(shards, &reach.slow_round_trips(), &round_trip) {
+            Some(OutageCause::SlowLinks(Span(us)))
+        } else if let Some(ppm) = self.worst_required_link(shards, &higher_losses(), &loss) {
+            Some(OutageCause::LossyLinks { ppm: ppm as u32, is_everywhere: false })
+        } else if common_loss >= LOSSY_LINK_PPM_MIN {
+            Some(OutageCause::LossyLinks { ppm: common_loss, is_everywhere: true })
         } else {
             // Some protocols make the node that handles a write wait for its own disk, even if a quorum has the write.
             let stalled = self.faults.stalled_disks().and(writers.iter().map(|(node, _)| *node).collect());
@@ -373,18 +379,24 @@ impl<'a> Connectivity<'a> {
         }
     }
 
-    /// Returns the round-trip time of the slowest delayed link that a shard needs for writes. A link is needed if
-    /// dropping all links that are at least as slow would cause an outage or change its cause.
-    fn slowest_required_round_trip(&self, shards: &[NodeSet]) -> Option<Span> {
+    /// Returns the highest of the ascending `values` that `measure` gives for a link that a shard needs for writes. A
+    /// link is needed if dropping all links that are at least as bad would cause an outage or change its cause.
+    fn worst_required_link(
+        &self,
+        shards: &[NodeSet],
+        values: &[u64],
+        measure: &dyn Fn(NodeId, NodeId) -> u64,
+    ) -> Option<u64> {
         let reach = Reachability::new(self.run.plan(), &self.faults);
-        let is_needed = |time: &Span| {
-            let mut faster = self.clone();
-            let nodes = NodeId::all(self.nodes.len()).zip(&mut faster.nodes);
-            nodes.for_each(|(id, node)| node.reachable = reach.peers_within_round_trip(id, *time));
-            shards.iter().any(|shard| faster.outage_cause(*shard) != self.outage_cause(*shard))
+        let is_needed = |value: &u64| {
+            let mut better = self.clone();
+            for node in &mut better.nodes {
+                let is_better = |peer: &NodeId| *peer == node.id || measure(node.id, *peer) < *value;
+                node.reachable = reach.connected_peers(node.id).iter().filter(is_better).collect();
+            }
+            shards.iter().any(|shard| better.outage_cause(*shard) != self.outage_cause(*shard))
         };
-        let slow = reach.slow_round_trips();
-        slow[..slow.partition_point(is_needed)].last().copied()
+        values[..values.partition_point(is_needed)].last().copied()
     }
 
     /// Whether the links between a node and all of the `others` are cut.
@@ -488,7 +500,7 @@ fn least_severe_blocker(blockers: impl Iterator<Item = Option<OutageCause>>) -> 
         | OutageCause::ControllerUnreachable
         | OutageCause::ShardsDisconnected
         | OutageCause::SlowLinks(_)
-        | OutageCause::LossyLinks(_)
+        | OutageCause::LossyLinks { .. }
         | OutageCause::Recovering
         | OutageCause::Other => (2, 0),
     };

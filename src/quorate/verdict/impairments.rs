@@ -24,8 +24,9 @@ pub enum ImpairmentKind {
     Unreachable(NodeSet, NodeSet),
     /// Messages from the first nodes to the second are delayed. `None` stands for all nodes.
     Slow(Option<NodeSet>, Option<NodeSet>),
-    /// Messages are dropped at random, with this probability in parts per million.
-    Lossy(u32),
+    /// Messages from the first nodes to the second are dropped at random, with this probability in parts per million.
+    /// `None` stands for all nodes.
+    Lossy(Option<NodeSet>, Option<NodeSet>, u32),
     /// The clocks of these nodes have jumped.
     WrongClock(NodeSet),
 }
@@ -43,7 +44,7 @@ impl ImpairmentKind {
             | Self::Split(_)
             | Self::Unreachable(..)
             | Self::Slow(..)
-            | Self::Lossy(_)
+            | Self::Lossy(..)
             | Self::WrongClock(_) => None,
         }
     }
@@ -64,6 +65,7 @@ impl Impairment {
     /// Returns what a fault does to a cluster of this many nodes.
     #[must_use]
     pub fn from_fault(fault: &Fault, nodes: usize) -> Self {
+        let unless_all = |some: NodeSet| Some(some).filter(|some| some.len() < nodes);
         let kind = match fault.kind {
             FaultKind::Crash { node, shutdown: Shutdown::PowerLoss, .. } => ImpairmentKind::Unpowered(node),
             FaultKind::Crash { node, .. } => ImpairmentKind::Down(node),
@@ -85,11 +87,11 @@ impl Impairment {
             FaultKind::Cut { from, to } => {
                 ImpairmentKind::Unreachable(from, if from.len() == 1 { to.minus(from) } else { to })
             }
-            FaultKind::Slow { from, to, .. } => {
-                let [from, to] = [from, to].map(|some| Some(some).filter(|some| some.len() < nodes));
-                ImpairmentKind::Slow(from, to)
+            FaultKind::Slow { from, to, .. } => ImpairmentKind::Slow(unless_all(from), unless_all(to)),
+            FaultKind::Loss { links, ppm } => {
+                let (from, to) = links.unzip();
+                ImpairmentKind::Lossy(from.and_then(unless_all), to.and_then(unless_all), ppm)
             }
-            FaultKind::Loss { ppm } => ImpairmentKind::Lossy(ppm),
             FaultKind::Jump { nodes, .. } => ImpairmentKind::WrongClock(nodes),
         };
         Self { kind, from: fault.from, until: fault.until }

@@ -249,7 +249,7 @@ pub(super) fn find_outages(
                 &mut |_, call: &Record| state(call.at()).available_servers(&shards).contains(call.node);
             let calls = [called, Time(gap.1.0 - WRITE_GAP_MAX.0 / 2)]
                 .map(|at| run.trace().records().partition_point(|record| record.at() < at));
-            if let Some((from, cause @ (OutageCause::SlowLinks(_) | OutageCause::LossyLinks(_)))) =
+            if let Some((from, cause @ (OutageCause::SlowLinks(_) | OutageCause::LossyLinks { .. }))) =
                 first_degradation(gap)
                 && run
                     .trace()

@@ -5,7 +5,7 @@ use crate::model::{
     Arg, Lang, MissedDeadline, NodeId, NodeSet, NoticeLevel, Packed as _, Spec, Violation, said,
 };
 use crate::quorum::Rule;
-use crate::sim::{ChangeKind, FaultKind, Frame, Record, RecordDetail, RecordKind, SimulatedRun, Trace};
+use crate::sim::{ChangeKind, Frame, Record, RecordDetail, RecordKind, SimulatedRun, Trace};
 use crate::verdict::RunSummary;
 use crate::wording::fault;
 use crate::wording::timing::describe_settings_change;
@@ -304,7 +304,7 @@ pub(crate) fn is_describable(record: &Record) -> bool {
 pub(crate) fn has_caption(record: &Record, run: &dyn SimulatedRun) -> bool {
     let RecordDetail::Fault { which, .. } = record.detail() else { return is_describable(record) };
     run.faults().get(which).is_some_and(|fault| {
-        if let FaultKind::Cut { from, to } | FaultKind::Slow { from, to, .. } = fault.kind {
+        if let Some((from, to)) = fault.kind.links() {
             // A node always reaches itself.
             return from.or(to).len() > 1 && !to.is_empty();
         }

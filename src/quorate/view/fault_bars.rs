@@ -136,7 +136,7 @@ mod tests {
         assert_eq!(mark.panes.len(), 2);
         assert!(mark.endless && !mark.solid);
         assert!(mark.panes[1].height > mark.panes[0].height);
-        let loss = &marks(FaultKind::Loss { ppm: 200_000 }, None)[0];
+        let loss = &marks(FaultKind::loss(200_000), None)[0];
         assert_eq!((loss.panes.len(), loss.label.as_str()), (1, "20% loss"));
     }
 }

@@ -15,7 +15,7 @@ use crate::sim::{Fault, FaultKind, Record, RecordDetail, Shutdown, SimulatedRun}
 use crate::verdict::ImpairmentKind;
 
 /// Converts a loss rate from parts per million to a percentage.
-fn percent(ppm: u32) -> f64 {
+pub(super) fn percent(ppm: u32) -> f64 {
     f64::from(ppm) / 1e4
 }
 
@@ -40,8 +40,15 @@ pub fn state(kind: ImpairmentKind, lang: Lang) -> String {
         ImpairmentKind::Slow(None, None) => (text!("all links are slow"), none, none),
         ImpairmentKind::WrongClock(nodes) => (text!("the clock on {nodes} is wrong"), nodes, none),
         ImpairmentKind::Split(count) => return said!(lang, "the network is split into {count} parts", count),
-        ImpairmentKind::Lossy(ppm) => {
-            return said!(lang, "the network drops {percent}% of packets", percent = percent(ppm));
+        ImpairmentKind::Lossy(from, to, ppm) => {
+            let text = match (from, to) {
+                (Some(_), Some(_)) => text!("links from {from} to {to} drop {percent}% of packets"),
+                (Some(_), None) => text!("links from {from} drop {percent}% of packets"),
+                (None, Some(_)) => text!("links to {to} drop {percent}% of packets"),
+                (None, None) => text!("the network drops {percent}% of packets"),
+            };
+            let [from, to] = [from, to].map(|nodes| listed_with_and(nodes.unwrap_or_default(), lang));
+            return text.with(lang, &[("from", &from), ("to", &to), ("percent", &percent(ppm))]);
         }
     };
     text.with(lang, &[("nodes", &listed_with_and(nodes, lang)), ("others", &listed_with_and(others, lang))])
@@ -88,7 +95,7 @@ pub(crate) fn transition(kind: ImpairmentKind, is_start: bool, lang: Lang) -> St
         }
         ImpairmentKind::Unreachable(..) => [text!("the link is cut"), text!("the link is restored")],
         ImpairmentKind::Slow(..) => [text!("the link becomes slow"), text!("the slow link recovers")],
-        ImpairmentKind::Lossy(_) => [text!("the message loss begins"), text!("the message loss ends")],
+        ImpairmentKind::Lossy(..) => [text!("the message loss begins"), text!("the message loss ends")],
         ImpairmentKind::WrongClock(_) => [text!("the clock jumps"), text!("the clock jump is reverted")],
     };
     let node = kind.node().map(|node| node.to_string()).unwrap_or_default();
@@ -99,6 +106,8 @@ pub(crate) fn transition(kind: ImpairmentKind, is_start: bool, lang: Lang) -> St
 #[must_use]
 pub fn label(kind: &FaultKind, nodes: usize, lang: Lang) -> String {
     let pick = |text: Text| text.get(lang).to_owned();
+    let (from, to) = kind.links().unwrap_or_default();
+    let [from, to] = [from, affected_receivers(from, to)].map(|set| node_set_or_count(set, lang));
     match kind {
         FaultKind::Crash { amnesia: false, .. } => pick(text!("crash")),
         FaultKind::Crash { amnesia: true, .. } => pick(text!("crash, disk lost")),
@@ -111,18 +120,11 @@ pub fn label(kind: &FaultKind, nodes: usize, lang: Lang) -> String {
             }
             format!("{} {}", pick(text!("partition")), names.join(" | "))
         }
-        FaultKind::Cut { from, to } => {
-            let (from, to) =
-                (node_set_or_count(*from, lang), node_set_or_count(affected_receivers(*from, *to), lang));
-            said!(lang, "cut {from} → {to}", from, to)
-        }
-        FaultKind::Slow { from, to, .. } => {
-            let (from, to) =
-                (node_set_or_count(*from, lang), node_set_or_count(affected_receivers(*from, *to), lang));
-            said!(lang, "slow {from} → {to}", from, to)
-        }
-        FaultKind::Loss { ppm } => {
-            said!(lang, "{percent}% loss", percent = percent(*ppm))
+        FaultKind::Cut { .. } => said!(lang, "cut {from} → {to}", from, to),
+        FaultKind::Slow { .. } => said!(lang, "slow {from} → {to}", from, to),
+        FaultKind::Loss { links: None, ppm } => said!(lang, "{percent}% loss", percent = percent(*ppm)),
+        FaultKind::Loss { ppm, .. } => {
+            said!(lang, "{percent}% loss {from} → {to}", percent = percent(*ppm), from, to)
         }
         FaultKind::Jump { nodes, by_ms } => {
             let (whose, sign, by) =
@@ -216,13 +218,14 @@ fn describe_fault_in_run(
             && other.lasts_at(record.at())
     };
     match (&fault.kind, opens) {
-        (FaultKind::Loss { ppm }, true) if run.plan().network.fifo => {
-            said!(
-                lang,
-                "The network starts dropping {percent}% of packets. TCP retransmits them, so \
-                 messages arrive late.",
-                percent = percent(*ppm)
-            )
+        (FaultKind::Loss { links, ppm }, true) if run.plan().network.fifo => {
+            let start = match links {
+                None => {
+                    said!(lang, "The network starts dropping {percent}% of packets.", percent = percent(*ppm))
+                }
+                Some(_) => describe_fault(&fault.kind, opens, run.rule().nodes(), lang),
+            };
+            said!(lang, "{start} TCP retransmits them, so messages arrive late.", start)
         }
         (FaultKind::Partition { .. }, false) if run.faults().iter().any(is_partitioning) => {
             said!(lang, "One network fault ends, but the network is still partitioned.")
@@ -293,7 +296,21 @@ fn describe_fault(kind: &FaultKind, opens: bool, nodes: usize, lang: Lang) -> St
                 said!(lang, "Messages from {from} to {to} are no longer delayed.", from, to)
             }
         }
-        FaultKind::Loss { ppm } => {
+        FaultKind::Loss { links: Some((from, to)), ppm } => {
+            let ((from, to), percent) = (senders_and_receivers(*from, *to, lang), percent(*ppm));
+            if opens {
+                said!(
+                    lang,
+                    "Links from {from} to {to} start dropping {percent}% of packets.",
+                    from,
+                    to,
+                    percent
+                )
+            } else {
+                said!(lang, "The {percent}% loss from {from} to {to} ends.", percent, from, to)
+            }
+        }
+        FaultKind::Loss { links: None, ppm } => {
             let percent = percent(*ppm);
             if opens {
                 said!(lang, "The network starts dropping {percent}% of messages.", percent)

@@ -52,7 +52,12 @@ pub fn cause(cause: OutageCause, lang: Lang) -> String {
         OutageCause::SlowLinks(time) => {
             said!(lang, "a round trip between nodes takes up to {ms} ms", ms = ms(time))
         }
-        OutageCause::LossyLinks(ppm) => fault::state(ImpairmentKind::Lossy(ppm), lang),
+        OutageCause::LossyLinks { ppm, is_everywhere: true } => {
+            fault::state(ImpairmentKind::Lossy(None, None, ppm), lang)
+        }
+        OutageCause::LossyLinks { ppm, .. } => {
+            said!(lang, "some links drop {percent}% of packets", percent = fault::percent(ppm))
+        }
         OutageCause::DiskStalled(stalled) => {
             fault::states(&Vec::from_iter(stalled.iter().map(ImpairmentKind::DiskStalled)), lang).concat()
         }
@@ -78,7 +83,7 @@ fn label_and_numbers(cause: OutageCause) -> (Text, Option<(u32, u32)>) {
         OutageCause::ClientsCutOff(_) => (text!("clients cut off"), None),
         OutageCause::ShardsDisconnected => (text!("shards cut off"), None),
         OutageCause::SlowLinks(_) => (text!("slow links"), None),
-        OutageCause::LossyLinks(_) => (text!("message loss"), None),
+        OutageCause::LossyLinks { .. } => (text!("message loss"), None),
         OutageCause::DiskStalled(_) => (text!("stalled disk"), None),
         OutageCause::Recovering => (text!("recovering"), None),
         OutageCause::Other => (text!("requests fail"), None),

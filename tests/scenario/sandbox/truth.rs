@@ -106,7 +106,8 @@ fn check(session: &Session, since: Time) -> Result<(), &'static str> {
     require(fresh.clone().all(|node| !facts.stale_leaders.contains(node)), "a stale leader serves")?;
     if let Some(sides) = facts.sides {
         require(fresh.clone().all(|node| !sides.excluded.contains(node)), "the excluded side serves")?;
-        let loses_all = facts.faults.contains(&ImpairmentKind::Lossy(1_000_000)) && !run.plan().network.fifo;
+        let loses_all =
+            facts.faults.contains(&ImpairmentKind::Lossy(None, None, 1_000_000)) && !run.plan().network.fifo;
         let is_apart = |node: NodeId| {
             loses_all || sides.excluded.minus(session.frame().nodes[node.index()].unreachable).is_empty()
         };

@@ -98,18 +98,18 @@ impl<P: Protocol> Nodes for World<P> {
     }
 
     fn slow_round_trip(&self) -> Option<crate::model::Span> {
-        self.reachability().slow_round_trips().pop()
+        self.reachability().slow_round_trips().pop().map(crate::model::Span)
     }
 
     fn are_together(&self) -> bool {
         let is_reachable =
             |node: NodeId| self.health(node) == Health::Up && self.unreachable(node).is_empty();
-        // Only a manually held message can block a link, so most runs can skip checking each link.
+        // Only a manually held message or a loss on some links can block another link, so most runs skip checking each.
+        let are_alike =
+            self.core.network.held_until <= self.now() && self.core.active_faults.link_losses.is_empty();
         let is_open = |node: NodeId| self.reached_by(node).len() == self.count();
         let all = || NodeId::all(self.count());
-        !self.loses_all()
-            && all().all(is_reachable)
-            && (self.core.network.held_until <= self.now() || all().all(is_open))
+        !self.loses_all() && all().all(is_reachable) && (are_alike || all().all(is_open))
     }
 
     fn reached_by(&self, node: NodeId) -> NodeSet {

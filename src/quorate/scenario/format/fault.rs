@@ -128,9 +128,10 @@ variants! {
             by: DistributionForm;
         }
     }
-    [FaultKind::Loss { ppm: loss }] said text!("message loss") => {
-        /// The fraction of messages lost on every link.
-        loss: ProbabilityForm;
+    [FaultKind::Loss { links, ppm }] said text!("message loss") => {
+        /// Drops messages at random. A number is the fraction of messages lost on every link.
+        loss: LossForm, get (*links, *ppm);
+        let (links, ppm) = loss;
     }
     [FaultKind::Jump { nodes, by_ms: by }] said text!("a clock jump") => {
         /// Makes clocks jump. The jump is reversed when the fault ends.
@@ -153,7 +154,36 @@ fn nodes_defaulting_to_all(run: &Scenario) -> WithDefault<NodeSetForm> {
     NodeSetForm.or_dynamic_default(NodeSet::full(run.instances()))
 }
 
+object! {
+    /// Message loss on some links.
+    struct LinkLossForm: (NodeSet, NodeSet, u32), |fields, run|
+    [(from, to, rate)] => {
+        /// The senders. Defaults to all nodes.
+        from: nodes_defaulting_to_all(run);
+        /// The receivers. Defaults to all nodes.
+        to: nodes_defaulting_to_all(run);
+        /// The fraction of messages lost.
+        rate: ProbabilityForm;
+    }
+}
+
 forms! {
+    /// A fraction for all links, or an object that names some.
+    struct LossForm: (Option<(NodeSet, NodeSet)>, u32) {
+        read(place, run) => {
+            if !place.satisfies(serde_json::Value::is_object) {
+                return Ok((None, ProbabilityForm.read(place, run)?));
+            }
+            let (from, to, ppm) = LinkLossForm.read(place, run)?;
+            Ok(((from.and(to).len() < run.instances()).then_some((from, to)), ppm))
+        };
+        write((links, ppm), run) => match *links {
+            Some((from, to)) => LinkLossForm.write(&(from, to, *ppm), run),
+            None => ProbabilityForm.write(ppm, run),
+        };
+        schema(run) => schema::one_of([ProbabilityForm.schema(run), LinkLossForm.schema(run)]);
+    }
+
     /// A list of faults.
     pub(in crate::scenario) struct FaultListForm: Vec<Fault> {
         read(place, run) => {

@@ -40,7 +40,7 @@ fn what_is_done_now_comes_after_all_that_is_on_show() {
                 }
                 .into(),
                 FaultEdit::Start {
-                    kind: FaultKind::Loss { ppm: 1_000_000 },
+                    kind: FaultKind::loss(1_000_000),
                     duration: Some(Span::ms(50)),
                     is_selected: true,
                 }
