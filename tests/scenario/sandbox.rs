@@ -2,6 +2,7 @@
 
 mod controls;
 mod elections;
+mod links;
 mod picture;
 mod present;
 mod time_bar;

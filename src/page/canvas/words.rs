@@ -78,8 +78,10 @@ crate::words::words! {
     NAME_UNFIT: "Please choose {what}.";
     CUT: "Cut";
     SLOW: "Slow down";
+    END_SLOW: "Restore speed";
+    LOSE: "Lose messages";
+    END_LOSS: "Stop losing messages";
     MEND: "Restore";
-    ONE_WAY: "One way";
     PLAY_FIRST: "Play";
     PLAY: "Play";
     PAUSE: "Pause";

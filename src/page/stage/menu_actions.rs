@@ -9,8 +9,10 @@ use quorate::scenario::BRIEF_PAUSE;
 use quorate::session::{DisplayedRun, Edit, FaultEdit, ManualEdit, MessageAction, Session, TimingEdit};
 use quorate::sim::{Delay, Fault, FaultKind, Health, InFlightMessage, ManualAction, MessageName, NodeFrame};
 
-/// The additional delay of a link that is slowed down.
-const SLOW_LINK_EXTRA_DELAY: Span = Span::ms(100);
+/// The additional delay of a node or a link that is slowed down.
+const EXTRA_DELAY: Delay = Delay::Constant(Span::ms(100).0);
+/// The share of its messages that a lossy node loses, in parts per million.
+const NODE_LOSS_PPM: u32 = 500_000;
 
 /// Changes the network partition from the playhead onwards.
 pub(crate) fn change_partition(host: &Host, change: TopologyGesture) {
@@ -130,6 +132,18 @@ impl<'a> MenuBuilder<'a> {
                 self.add_fault_action(words::CROSS, self.session.edits_to_partition(own.minus(only)), false);
             }
         }
+        // Only what the node sends is affected, so a follower still gets its heartbeats and does not start an election.
+        let all = NodeSet::full(frame.nodes.len());
+        for (kind, start, end) in [
+            (FaultKind::Slow { from: only, to: all, extra: EXTRA_DELAY }, words::SLOW, words::END_SLOW),
+            (FaultKind::Loss { links: Some((only, all)), ppm: NODE_LOSS_PPM }, words::LOSE, words::END_LOSS),
+        ] {
+            let repair = self.session.edits_to_restore_senders(&kind);
+            if repair.is_empty() && node.health == Health::Up && all != only {
+                self.add_fault_action(start, vec![FaultEdit::permanent(kind)], true);
+            }
+            self.add_fault_action(end, repair, false);
+        }
         self.add_priority_action(only);
         if node.health != Health::Up {
             return;
@@ -193,22 +207,26 @@ impl<'a> MenuBuilder<'a> {
 
     /// Adds the actions for the link between two nodes or sites. Each end is given with its name.
     pub(super) fn add_link_actions(&mut self, one: (NodeSet, &str), other: (NodeSet, &str)) {
-        let (a, b) = (one.0, other.0);
-        let cut = |from, to| FaultEdit::permanent(FaultKind::Cut { from, to });
-        let slow = |from, to| {
-            FaultEdit::permanent(FaultKind::Slow {
-                from,
-                to,
-                extra: Delay::Constant(SLOW_LINK_EXTRA_DELAY.0),
-            })
+        let nodes = &self.displayed_run.frame().nodes;
+        let is_open = |from: NodeSet, to: NodeSet| {
+            nodes.iter().any(|node| from.contains(node.id) && !to.minus(node.unreachable).is_empty())
         };
-        self.add_fault_action(words::MEND, self.session.edits_to_repair_links(a, b), false);
-        self.add_fault_action(words::CUT, vec![cut(a, b), cut(b, a)], true);
-        self.add_fault_action(words::SLOW, vec![slow(a, b), slow(b, a)], true);
-        self.in_advanced_section = true;
-        for ((a, from), (b, to)) in [(one, other), (other, one)] {
-            for (text, edit) in [(words::CUT, cut(a, b)), (words::SLOW, slow(a, b))] {
-                let text = format!("{} {from} → {to}", text.get(self.lang));
+        let ways = [(one, other), (other, one)].into_iter().filter(|(from, to)| is_open(from.0, to.0));
+        let ways = Vec::from_iter(ways);
+        self.add_fault_action(words::MEND, self.session.edits_to_repair_links(one.0, other.0), false);
+        let (from, to) = (one.0, other.0);
+        for (text, kind) in [
+            (words::CUT, FaultKind::Cut { from, to }),
+            (words::SLOW, FaultKind::Slow { from, to, extra: EXTRA_DELAY }),
+        ] {
+            let edits = Vec::from_iter(
+                ways.iter().map(|(from, to)| FaultEdit::permanent(kind.with_links(from.0, to.0))),
+            );
+            self.in_advanced_section = false;
+            self.add_fault_action(text, if ways.len() == 2 { edits.clone() } else { Vec::new() }, true);
+            self.in_advanced_section = kind.degrades_links();
+            for ((from, to), edit) in ways.iter().zip(edits) {
+                let text = format!("{} {} → {}", text.get(self.lang), from.1, to.1);
                 self.add_if_allowed("faults", text, Edit::Faults(vec![edit]), true);
             }
         }

@@ -226,6 +226,14 @@ pub(crate) fn ClusterDiagram(props: &ClusterDiagramProps) -> Html {
     let field = use_node_ref();
     let ElementSize { width, height, font_scale } = use_size(&field);
     let open = use_state_eq(|| None::<OpenMenu>);
+    // The node under the pointer, or with the focus.
+    let pointed = use_state_eq(|| None::<NodeId>);
+    let point =
+        use_callback(pointed.setter(), |target: Option<web_sys::Element>, pointed| {
+            pointed.set(target.and_then(|own| {
+                NodeId::parse(&own.closest("[data-node]").ok()??.get_attribute("data-node")?)
+            }));
+        });
     use_painting(props, &live, (width, height));
     let gestures = use_memo((), |()| GestureIdTracker::new(host));
     let handlers =
@@ -286,6 +294,11 @@ pub(crate) fn ClusterDiagram(props: &ClusterDiagramProps) -> Html {
     let sequence = sequence_view(props, &live, (width, height));
     let live = live.borrow();
     let drawing = live.diagram.drawing();
+    let selected = if let Some(TapTarget::Node(node)) = chosen { Some(node) } else { None };
+    let links: String = host.read(|session| {
+        let nodes = selected.into_iter().chain(*pointed);
+        nodes.map(|node| live.diagram.undrawn_links(&live.draw_inputs(session), node)).collect()
+    });
     let is_inert = props.is_figure && props.tapping.is_none();
     let (things, spoken) = targets_and_descriptions(props, drawing, is_inert);
     let label = props.tapping.as_ref().map_or(words::NODES.get(lang), |tapping| &tapping.hint).to_owned();
@@ -311,10 +324,17 @@ pub(crate) fn ClusterDiagram(props: &ClusterDiagramProps) -> Html {
                     onpointerup={pointer.on_up.clone()}
                     onpointercancel={pointer.on_leave.clone()}
                     onpointerleave={pointer.on_leave.clone()}
+                    onpointerover={point.reform(|event: PointerEvent| event.target_dyn_into())}
+                    onpointerout={point.reform(|_| None)}
+                    onfocusin={point.reform(|event: FocusEvent| event.target_dyn_into())}
+                    onfocusout={point.reform(|_| None)}
                     onclick={pointer.on_click.clone()}
                     oncontextmenu={pointer.on_click.clone()}
                 >
-                    <svg class="pic-under" viewBox={view_box.clone()} aria-hidden="true">{ render_layers(&drawing.under) }</svg>
+                    <svg class="pic-under" viewBox={view_box.clone()} aria-hidden="true">
+                        <g>{ render_layers(&drawing.under) }</g>
+                        <path class="pic-links" d={links} />
+                    </svg>
                     <canvas class="pic-flights" ref={live.canvas.clone()} aria-hidden="true"></canvas>
                     <svg class="pic-nodes" viewBox={view_box} role="group" aria-label={label}>
                         <InteractiveShapes {things} {chosen} can_choose={!props.is_figure} {on_deed} />

@@ -5,7 +5,7 @@ use super::DiagramHandlers;
 use super::svg_elements::UserAction;
 use crate::host::TopologyGesture;
 use quorate::draw::TapTarget;
-
+use quorate::model::NodeId;
 use quorate::scenario::View;
 use quorate::session::{Playback, Selection};
 use std::cell::Cell;
@@ -179,11 +179,11 @@ impl GestureTracker {
             return;
         }
         let DiagramHandlers { host, state, menu_setter, .. } = &self.handlers;
-        // Links are everywhere, and must not keep a tap from closing a menu.
+        // Links are everywhere, so only those of the selected node may keep a tap from closing a menu.
         let has_menu = crate::platform::dom::has_element(".pic-popover");
-        if let Some(target) =
-            self.hit_test(event).filter(|found| !has_menu || !matches!(found, TapTarget::Link(..)))
-        {
+        let is_selected = |node: NodeId| host.read(|session| session.selection() == Selection::Node(node));
+        let is_hidden = |found: TapTarget| matches!(found, TapTarget::Link(one, other) if !is_selected(one) && !is_selected(other));
+        if let Some(target) = self.hit_test(event).filter(|found| !has_menu || !is_hidden(*found)) {
             event.prevent_default();
             return self.handlers.handle_action(UserAction::Tap(target, None));
         }

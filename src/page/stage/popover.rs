@@ -48,7 +48,6 @@ pub(crate) fn render_menu(host: &Host, place: &ContextMenuAnchor) -> Html {
         [
             render_shutdown_buttons(host, place, node, lang),
             byzantine_menu::render_node_actions(host, node, &place.on_close, lang),
-            render_link_buttons(host, place, node, lang),
             render_name_field(host, node, lang),
             sites::render_node_config(host, node, lang),
         ]
@@ -71,8 +70,7 @@ pub(crate) fn render_menu(host: &Host, place: &ContextMenuAnchor) -> Html {
     };
     let own: Vec<Html> = own.into_iter().flatten().flatten().collect();
     let more = (!rare.is_empty() || !own.is_empty()).then(|| {
-        let text = if node.is_some() { words::MORE } else { words::ONE_WAY };
-        folded(text, html! { <><div class="pic-popover-list">{ for rare }</div>{ for own }</> })
+        folded(words::MORE, html! { <><div class="pic-popover-list">{ for rare }</div>{ for own }</> })
     });
     let details = host.read(|session| render_details(host, session, place, lang));
     html! {
@@ -81,6 +79,7 @@ pub(crate) fn render_menu(host: &Host, place: &ContextMenuAnchor) -> Html {
             { details.clone().filter(|_| node.is_none()) }
             <div class="pic-popover-list">{ for buttons(false) }</div>
             { node.and_then(|node| render_weight_stepper(host, node, lang)) }
+            { node.and_then(|node| render_link_buttons(host, place, node, lang)) }
             { details.filter(|_| node.is_some()) }
             { placed }
             { explanation.map(|explanation| if place.is_narrated { folded(words::WHY, explanation) } else { explanation }) }
@@ -303,7 +302,7 @@ fn render_weight_stepper(host: &Host, node: NodeId, lang: Lang) -> Option<Html> 
     })
 }
 
-/// Renders buttons that open the menus of a node's links, because healthy links are not drawn.
+/// Renders buttons that open the menus of a node's links, which the keyboard cannot reach in the diagram.
 fn render_link_buttons(host: &Host, place: &ContextMenuAnchor, node: NodeId, lang: Lang) -> Option<Html> {
     let others = host.read(|session| session.may_edit("faults").then(|| session.run().neighbours(node)))?;
     let others = Some(others.minus(NodeSet::only(node))).filter(|others| others.len() <= LISTED_LINKS_MAX)?;

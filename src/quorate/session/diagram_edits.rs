@@ -80,6 +80,16 @@ impl Session {
         self.edits_to_end_faults(|kind| kind.affects_network().then(Vec::new))
     }
 
+    /// Returns the edits that end the active faults of the same kind as `like` that have the same senders, and more
+    /// than one receiver.
+    #[must_use]
+    pub fn edits_to_restore_senders(&self, like: &FaultKind) -> Vec<FaultEdit> {
+        let senders = |kind: &FaultKind| kind.links().filter(|(_, to)| to.len() > 1).map(|(from, _)| from);
+        self.edits_to_end_faults(|kind| {
+            (kind.name() == like.name() && senders(kind) == senders(like)).then(Vec::new)
+        })
+    }
+
     /// Returns the edits that end the active stalls of a node's disk.
     #[must_use]
     pub fn repairing_disk(&self, node: NodeId) -> Vec<FaultEdit> {

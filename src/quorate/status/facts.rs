@@ -114,7 +114,7 @@ impl StatusContext<'_> {
                 })
                 .flatten(),
             network_cause,
-            route: (state == ServiceState::Serving)
+            route: (state == ServiceState::Serving && !self.has_uneven_links())
                 .then(|| self.write_route(&connectivity, claimants.minus(stale_leaders)))
                 .flatten(),
             figures: self.figures(&connectivity, at),
@@ -127,6 +127,15 @@ impl StatusContext<'_> {
 
     fn is_network_impaired_at(&self, at: Time) -> bool {
         self.past_faults().any(|fault| is_network_condition(fault) && fault.overlaps(at, at))
+    }
+
+    /// Returns whether only some links are slow or lossy now, so that the nearest sites need not answer first.
+    fn has_uneven_links(&self) -> bool {
+        let is_even =
+            |kind| matches!(kind, ImpairmentKind::Slow(None, None) | ImpairmentKind::Lossy(None, None, _));
+        let at = self.frame.at;
+        self.past_faults()
+            .any(|fault| is_network_condition(fault) && !is_even(fault.kind) && fault.overlaps(at, at))
     }
 
     /// Returns whether the nodes have been trying to elect a leader over slow or lossy links for a while, without a
@@ -153,12 +162,15 @@ impl StatusContext<'_> {
     }
 
     /// Returns the sides of the current partition. Returns `None` if the run has twins, because a Byzantine node
-    /// can be on both sides.
+    /// can be on both sides, or if a working link joins them.
     fn partition_sides(&self, connectivity: &Connectivity<'_>) -> Option<PartitionSides> {
         let [available, others] = connectivity
             .split_by_availability(&self.summary.shards)
             .filter(|_| self.scenario.twins.is_empty())?;
         let excluded = Some(others.and(self.running_nodes(|_| true))).filter(|nodes| !nodes.is_empty())?;
+        if excluded.iter().any(|node| !connectivity.reach_of(node).and(available).is_empty()) {
+            return None;
+        }
         let margin = connectivity.vote_margin().filter(|_| self.summary.shards.len() == 1);
         Some(PartitionSides { available, excluded, votes: margin.map(|(votes, _, total)| (votes, total)) })
     }

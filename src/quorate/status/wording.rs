@@ -45,8 +45,8 @@ fn describe_partition(PartitionSides { available, excluded, votes }: PartitionSi
 fn describe_faults(facts: &StatusFacts, extra_delay_ms: u64, lang: Lang) -> Vec<String> {
     let is_covered = |kind: &ImpairmentKind| match (kind, facts.network_cause) {
         // The headline gives this fault as the cause.
-        (ImpairmentKind::Slow(..), Some(OutageCause::SlowLinks(_)))
-        | (ImpairmentKind::Lossy(..), Some(OutageCause::LossyLinks { .. })) => true,
+        (ImpairmentKind::Slow(None, None), Some(OutageCause::SlowLinks(_)))
+        | (ImpairmentKind::Lossy(None, None, _), Some(OutageCause::LossyLinks { .. })) => true,
         (ImpairmentKind::Paused(node), _) => facts.faults.contains(&ImpairmentKind::Down(*node)),
         _ => facts.sides.is_some() && matches!(kind, ImpairmentKind::CutOff(_)),
     };
@@ -55,7 +55,7 @@ fn describe_faults(facts: &StatusFacts, extra_delay_ms: u64, lang: Lang) -> Vec<
         .iter()
         .copied()
         .filter(|kind| !is_covered(kind))
-        .partition(|kind| matches!(kind, ImpairmentKind::Slow(..)) && extra_delay_ms > 0);
+        .partition(|kind| *kind == ImpairmentKind::Slow(None, None) && extra_delay_ms > 0);
     let mut clauses = fault::states(&others, lang);
     clauses.extend(
         slow.first().map(|_| said!(lang, "messages between nodes take {ms} ms longer", ms = extra_delay_ms)),

@@ -393,7 +393,7 @@ impl DrawingBuilder<'_> {
                     shapes.extend(spot.map(|spot| Shape::path("sc-cross", cross_path(spot, 6.0))));
                     ("cut", said!(lang, "Link {ends}, cut", ends))
                 }
-                LinkState::Slow(extra) => {
+                LinkState::Degraded { label: extra, is_lossy } => {
                     let anchors = self.label_placer.anchors_along(&|share| lerp_point(from, to, share));
                     if labels.len() < DELAY_LABELS_MAX {
                         labels.push(self.draw_caption(
@@ -403,7 +403,10 @@ impl DrawingBuilder<'_> {
                             &PlacementRequest { distance_max: 0.0, ..PlacementRequest::near(&anchors) },
                         ));
                     }
-                    ("slow", said!(lang, "Link {ends}, {extra}", ends, extra))
+                    (
+                        if *is_lossy { "lossy" } else { "slow" },
+                        said!(lang, "Link {ends}, {extra}", ends, extra),
+                    )
                 }
             };
             shapes.push(Shape::path(format!("link {class}"), line));

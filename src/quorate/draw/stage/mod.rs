@@ -29,7 +29,7 @@ use crate::model::{ClientId, Lang, NodeId, NodeSet, Time};
 use crate::scenario::View;
 use crate::sim::{Frame, MessageName, SimulatedRun};
 use crate::view::scene::aside::SceneSidePanel;
-use crate::view::scene::geometry::{Point, Rect, distance_to_segment, lerp_point};
+use crate::view::scene::geometry::{Point, Rect, direction, distance_to_segment, lerp_point};
 use crate::view::scene::positions::{LayoutInput, ScenePositions};
 use crate::view::scene::stakes::StakePanel;
 use crate::view::scene::wording::SceneFormatter;
@@ -543,6 +543,32 @@ impl ClusterDiagram {
     pub fn centre(&self, node: NodeId) -> (f64, f64) {
         let body = self.positions.node_bounds(node);
         (body.x * self.positions.zoom, body.y * self.positions.zoom)
+    }
+
+    /// Returns an SVG path, in drawing units, of the working links of `node` that the scene leaves out.
+    #[must_use]
+    pub fn undrawn_links(&self, sight: &DiagramInput, node: NodeId) -> String {
+        let (places, nodes) = (&self.positions, &sight.frame.nodes);
+        let is_shown =
+            sight.view == View::Scene && !sight.is_figure && places.node_shapes.len() == nodes.len();
+        let Some(own) = nodes.get(node.index()).filter(|_| is_shown && nodes.len() <= DETAILED_NODES_MAX)
+        else {
+            return String::new();
+        };
+        let is_drawn = |peer: NodeId| {
+            self.scene.links.iter().any(|link| [(node, peer), (peer, node)].contains(&(link.from, link.to)))
+        };
+        let edge = |from: NodeId, to: NodeId| {
+            let [one, other] = [from, to].map(|end| places.node_bounds(end));
+            one.edge_point(direction(one.centre(), other.centre()), places.is_round(from))
+        };
+        let peers = sight
+            .run
+            .neighbours(node)
+            .minus(own.unreachable)
+            .iter()
+            .filter(|peer| *peer != node && !is_drawn(*peer));
+        peers.map(|peer| primitives::polyline_path([edge(node, peer), edge(peer, node)])).collect()
     }
 
     /// Returns the nodes to the left of the line from `from` to `to`, which are given in pixels.

@@ -3,7 +3,8 @@
 use super::wording::SceneFormatter;
 use super::{DETAILED_NODES_MAX, active_quorum_rules};
 use crate::model::{NodeId, NodeSet, Rule, Weight, said};
-use crate::sim::{Delay, FaultKind, Frame, Health};
+use crate::sim::{FaultKind, Frame, Health};
+use crate::wording::fault;
 
 /// The maximum number of links to draw in a large cluster.
 const LINKS_MAX: usize = 120;
@@ -32,8 +33,11 @@ pub(crate) enum LinkState {
     /// A healthy link in the protocol's own topology.
     Healthy,
     Cut,
-    /// A slow link, with a label for its additional delay.
-    Slow(String),
+    /// A slow or lossy link, with a label for its additional delay and loss.
+    Degraded {
+        label: String,
+        is_lossy: bool,
+    },
 }
 
 /// Returns the sides of a partition, ordered by their first node, or an empty list if the network is connected. A
@@ -119,7 +123,7 @@ pub(super) fn format_vote_count(
     }
 }
 
-/// Returns the links to draw: cut links within one side, slow links, and the protocol's topology unless it is a
+/// Returns the links to draw: cut links within one side, slow and lossy links, and the protocol's topology unless it is a
 /// complete graph.
 pub(super) fn visible_links(
     words: &SceneFormatter,
@@ -128,29 +132,38 @@ pub(super) fn visible_links(
 ) -> Vec<SceneLink> {
     let count = frame.nodes.len();
     let lasting = words.run.faults().iter().filter(|fault| fault.lasts_at(frame.at));
-    let slow: Vec<_> = lasting
-        .filter_map(|fault| {
-            if let FaultKind::Slow { from, to, extra } = &fault.kind { Some((from, to, extra)) } else { None }
-        })
-        .collect();
+    let degraded = lasting.filter_map(|fault| {
+        let (links, is_lossy) = (fault.kind.links()?, matches!(fault.kind, FaultKind::Loss { .. }));
+        let label = if let FaultKind::Slow { extra, .. } = &fault.kind {
+            match extra.bounds() {
+                (least, most) if least == most => format!("+{} ms", most.as_ms()),
+                _ => said!(words.lang, "slow"),
+            }
+        } else if let FaultKind::Loss { ppm, .. } = fault.kind {
+            fault::label(&FaultKind::loss(ppm), count, words.lang)
+        } else {
+            return None;
+        };
+        Some((links, label, is_lossy))
+    });
     // A label on every link would hide the diagram, so a delay on all of them is drawn on one.
-    let (everywhere, slow): (Vec<_>, Vec<_>) =
-        slow.into_iter().partition(|(from, to, _)| count > 2 && from.and(**to) == NodeSet::full(count));
-    let label = |extra: &Delay| match extra.bounds() {
-        (least, most) if least == most => format!("+{} ms", most.as_ms()),
-        _ => said!(words.lang, "slow"),
-    };
+    let (everywhere, degraded): (Vec<_>, Vec<_>) =
+        degraded.partition(|((from, to), ..)| count > 2 && from.and(*to) == NodeSet::full(count));
     let mut common_label =
-        everywhere.first().map(|(.., extra)| said!(words.lang, "all links: {delay}", delay = label(extra)));
+        everywhere.first().map(|(_, delay, _)| said!(words.lang, "all links: {delay}", delay));
     let graph: Vec<NodeSet> = frame.nodes.iter().map(|node| words.run.neighbours(node.id)).collect();
     let is_complete = graph.iter().all(|neighbours| neighbours.len() + 1 == count);
     let state = |from: NodeId, to: NodeId| {
         if frame.nodes[from.index()].unreachable.contains(to) {
             return Some(LinkState::Cut);
         }
-        let (.., extra) =
-            slow.iter().find(|(senders, receivers, _)| senders.contains(from) && receivers.contains(to))?;
-        Some(LinkState::Slow(label(extra)))
+        let own = degraded
+            .iter()
+            .filter(|((senders, receivers), ..)| senders.contains(from) && receivers.contains(to));
+        let label =
+            Vec::from_iter(own.clone().map(|(_, label, _)| label.as_str())).join(words.lang.marks().comma);
+        (!label.is_empty())
+            .then(|| LinkState::Degraded { label, is_lossy: own.clone().any(|(.., is_lossy)| *is_lossy) })
     };
     let mut links = Vec::new();
     for from in NodeId::all(count) {
@@ -160,7 +173,9 @@ pub(super) fn visible_links(
             match (state(from, to), state(to, from)) {
                 (None, None) if is_complete && common_label.is_none() => {}
                 (None, None) => {
-                    let state = common_label.take().map_or(LinkState::Healthy, LinkState::Slow);
+                    let state = common_label
+                        .take()
+                        .map_or(LinkState::Healthy, |label| LinkState::Degraded { label, is_lossy: false });
                     links.push(SceneLink { from, to, state, is_bidirectional: true })
                 }
                 (Some(there), Some(back)) if there == back => {

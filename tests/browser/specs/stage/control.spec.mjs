@@ -42,9 +42,7 @@ test("by keyboard, a node is isolated and a link is cut one way", { tag: "@full"
   await expectTrace(page, before);
   await expect(page.locator(".pic-nodes :focus")).toHaveCount(1);
   await node(page, "S2").press("Enter");
-  await page.getByText("More", { exact: true }).press("Enter");
   await button(page, "Link to S4").press("Enter");
-  await page.getByText("One way").press("Enter");
   await button(page, "Cut S4 → S2").press("Enter");
   await expect(page.locator(".link.cut")).toHaveCount(1);
 });
