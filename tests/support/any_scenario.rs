@@ -117,10 +117,7 @@ fn fault(dice: &mut Dice, nodes: usize) -> Fault {
         }
         3 => FaultKind::Cut { from: links(dice), to: links(dice) },
         4 => FaultKind::Slow { from: links(dice), to: links(dice), extra: law(dice) },
-        5 => {
-            let links = Some((links(dice), links(dice))).filter(|(from, to)| from.and(*to).len() < nodes);
-            FaultKind::Loss { links, ppm: dice.from(0, 1_000_000) as u32 }
-        }
+        5 => FaultKind::loss(dice.from(0, 1_000_000) as u32),
         _ => FaultKind::Jump { nodes: links(dice), by_ms: dice.from(0, 1_200_000) as i32 - 600_000 },
     };
     let from = dice.us(0, 2_000_000);
