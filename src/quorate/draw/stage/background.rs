@@ -373,6 +373,8 @@ impl DrawingBuilder<'_> {
 
     pub(super) fn draw_links(&mut self) -> (Shape, Shape) {
         let (mut shapes, mut labels, lang) = (Vec::new(), Vec::new(), self.formatter.lang);
+        // One label stands for all the one-way links on which a node has the same fault.
+        let mut labelled = Vec::new();
         for link in &self.scene.links {
             let [one, other] = [link.from, link.to].map(|node| self.positions.node_bounds(node));
             let (x, y) = direction(one.centre(), other.centre());
@@ -395,13 +397,15 @@ impl DrawingBuilder<'_> {
                 }
                 LinkState::Degraded { label: extra, is_lossy } => {
                     let anchors = self.label_placer.anchors_along(&|share| lerp_point(from, to, share));
-                    if labels.len() < DELAY_LABELS_MAX {
+                    let sender = (!link.is_bidirectional).then_some((link.from, extra));
+                    if labels.len() < DELAY_LABELS_MAX && sender.is_none_or(|own| !labelled.contains(&own)) {
                         labels.push(self.draw_caption(
                             "of-link",
                             extra,
                             "",
                             &PlacementRequest { distance_max: 0.0, ..PlacementRequest::near(&anchors) },
                         ));
+                        labelled.extend(sender.filter(|_| labels.last().is_some_and(Option::is_some)));
                     }
                     (
                         if *is_lossy { "lossy" } else { "slow" },
