@@ -32,6 +32,16 @@ impl StatusContext<'_> {
         sentences
     }
 
+    /// Returns whether the heartbeat is too slow, and has cost several leaders their office without any fault.
+    pub(super) fn keeps_losing_leaders(&self, facts: &StatusFacts) -> bool {
+        let times = self.scenario.settings_changes.iter().map(|change| change.at);
+        let since = times.filter(|at| *at <= self.frame.at).max().unwrap_or_default();
+        let needless = |event| self.elections.last_until(event).map_or(0, |last| last.count.needless);
+        facts.faults.is_empty()
+            && needless(self.frame.event) >= needless(self.run.trace().events_until(since)) + 2
+            && self.scenario.describe_slow_heartbeat(self.frame.at).is_some()
+    }
+
     /// Suggests the timing of the start, if a change has made the heartbeat too slow.
     pub(super) fn suggest_timing_reset(&self) -> Option<Suggestion> {
         let is_slow = |at| self.scenario.describe_slow_heartbeat(at).is_some();

@@ -87,6 +87,7 @@ impl StatusContext<'_> {
                 name = own.property.name,
                 ms = ms(Span(own.at.0))
             )),
+            None if self.keeps_losing_leaders(facts) => Some(said!(lang, "The leader keeps being replaced.")),
             None => introduction(self.scenario, lang).filter(|_| is_fault_free && facts.route.is_none()),
         };
         let headline = LocalizedText::each(|lang| lead(lang).unwrap_or_else(|| self.headline(facts, lang)));
@@ -241,7 +242,11 @@ impl StatusContext<'_> {
         clauses.extend(self.describe_losing_proposal(facts, lang).filter(|_| facts.violation.is_none()));
         clauses.extend(facts.new_round_blocker.map(|lack| outage::cause(lack, lang)));
         clauses.extend(self.describe_expiry(facts, lang).filter(|_| facts.violation.is_none()));
-        clauses.into_iter().map(|clause| sentence(clause, lang)).chain(self.describe_timing(facts, lang)).collect()
+        clauses
+            .into_iter()
+            .map(|clause| sentence(clause, lang))
+            .chain(self.describe_timing(facts, lang))
+            .collect()
     }
 
     /// Says whose timeout began the last election, as long as its winner leads.

@@ -98,7 +98,11 @@ fn smoke_a_slow_heartbeat_is_named_until_the_timing_is_reset() {
     let mut session = running_raft();
     retime(&mut session, heartbeat(1_650));
     play(&mut session, 4_000);
-    assert!(session.playback().playing && term(&session) > 1);
+    assert!(
+        session.playback().playing && text(&session).starts_with("The leader keeps being replaced."),
+        "{}",
+        text(&session)
+    );
     assert!(
         text(&session).contains("Heartbeats come every 1.65 s, but a node times out after 150 to 300 ms"),
         "{}",
