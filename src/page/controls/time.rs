@@ -3,8 +3,9 @@
 use super::input_value;
 use crate::platform::dom;
 use crate::words::{self, format_number, localize};
-use quorate::model::{Lang, Span};
+use quorate::model::{Lang, Span, SpanRange};
 use quorate::scenario::parse_typed_time;
+use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 #[derive(Clone, PartialEq, Properties)]
@@ -32,10 +33,20 @@ pub(crate) fn TimeInput(props: &TimeInputProps) -> Html {
     // The uncommitted text, and whether it was refused. Yew resets an input to its `value` on every render.
     let draft = use_state_eq(|| None::<(String, bool)>);
     let set_draft = Callback::from(draft.setter());
-    // A time that is set elsewhere, as by an undo, replaces refused text.
+    let input = use_node_ref();
     use_effect_with(value, {
-        let draft = draft.clone();
-        move |_| draft.set((*draft).clone().filter(|(_, is_refused)| !is_refused))
+        let (draft, input) = (draft.clone(), input.clone());
+        move |_| match *draft {
+            // A time that is set elsewhere, as by an undo, replaces refused text.
+            Some((_, true)) => draft.set(None),
+            Some(_) => {}
+            // The new text would lose the selection, and typing would append to it.
+            None => input
+                .cast::<HtmlInputElement>()
+                .filter(|own| own.matches(":focus") == Ok(true))
+                .iter()
+                .for_each(HtmlInputElement::select),
+        }
     });
     let shown = value.map(format_exactly).unwrap_or_default();
     let commit = {
@@ -67,7 +78,7 @@ pub(crate) fn TimeInput(props: &TimeInputProps) -> Html {
         })
     };
     let oninput = set_draft.reform(|event: InputEvent| Some((input_value(&event), false)));
-    let onfocus = |event: FocusEvent| event.target_unchecked_into::<web_sys::HtmlInputElement>().select();
+    let onfocus = |event: FocusEvent| event.target_unchecked_into::<HtmlInputElement>().select();
     let onblur = draft.is_some().then(|| commit.reform(|event: FocusEvent| input_value(&event)));
     let onkeydown = {
         let (step, has_draft) = (step.clone(), draft.is_some());
@@ -94,16 +105,34 @@ pub(crate) fn TimeInput(props: &TimeInputProps) -> Html {
     html! {
         <span class="time-input">
             { button(words::ONE_FEWER, false, "−", least) }
-            <input class="number" type="text" spellcheck="false" autocomplete="off" autocapitalize="off" enterkeyhint="done"
+            <input ref={input} class="number" type="text" spellcheck="false" autocomplete="off" autocapitalize="off" enterkeyhint="done"
                 aria-label={label} aria-invalid={is_refused.then_some("true")} value={text}
                 placeholder={props.optional.as_ref().map(|(placeholder, _)| *placeholder)} {oninput} {onfocus} {onblur} {onkeydown} />
             { button(words::ONE_MORE, true, "+", most) }
             if is_refused {
                 <small class="number-range" role="alert">
-                    { localize(words::ENTER_TIME, lang, &[("least", &format_exactly(least)), ("most", &format_exactly(most))]) }
+                    { words::with_non_breaking_spaces(&localize(words::ENTER_TIME, lang, &[("least", &format_exactly(least)), ("most", &format_exactly(most))])) }
                 </small>
             }
         </span>
+    }
+}
+
+/// Renders a field for each end of a range. An end that passes the other one takes it along.
+pub(crate) fn render_time_range(
+    label: &str,
+    lang: Lang,
+    range: SpanRange,
+    (least, most): (Span, Span),
+    on_change: &Callback<SpanRange>,
+) -> Html {
+    let field = |name, value: Span, on_change: Callback<Span>| {
+        html! { <TimeInput label={localize(name, lang, &[("what", label)])} {lang} {value} {least} {most} {on_change} /> }
+    };
+    let set_least = on_change.reform(move |least| SpanRange { least, most: range.most.max(least) });
+    let set_most = on_change.reform(move |most| SpanRange { least: range.least.min(most), most });
+    html! {
+        <span class="time-range">{ field(words::SHORTEST, range.least, set_least) }{ "–" }{ field(words::LONGEST, range.most, set_most) }</span>
     }
 }
 

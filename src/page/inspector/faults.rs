@@ -1,7 +1,7 @@
 //! Forms for editing faults and manual actions. Every value that can be dragged on the timeline can also be typed here.
 
 use crate::controls::icons::{Icon, icon};
-use crate::controls::{NodeCheckboxes, NumberBox, Picker, Slider, SliderScale, Toggle};
+use crate::controls::{NodeCheckboxes, NumberBox, Picker, Slider, SliderScale, TimeInput, Toggle};
 use crate::host::sliced::use_time_sliced;
 use crate::host::{ByAddress, Host, PanelProps};
 use crate::setup::DelayEditor;
@@ -9,8 +9,8 @@ use crate::timeline::fault_presets::{FAULT_PRESETS, FaultPreset};
 use crate::timeline::lies::{describe_lie, first_sent_at, remove_lie};
 use crate::timeline::manual_actions::{describe_manual_action, resolve_action_targets};
 use crate::words::{self, localize};
-use quorate::model::{Lang, Lie, NodeId, NodeSet, Text, Time};
-use quorate::scenario::JUMP_MAX;
+use quorate::model::{Lang, Lie, NodeId, NodeSet, Span, Text, Time};
+use quorate::scenario::{DURATION_MAX, FAULT_END_MAX, JUMP_MAX};
 use quorate::session::{Command, FaultEdit, ManualEdit, Playback, Selection};
 use quorate::sim::{Fault, FaultKind, ManualAction};
 
@@ -208,17 +208,11 @@ fn render_fault_form(props: &FaultCardProps) -> Html {
     let (lang, fault) = (props.lang, &props.fault);
     let set_from = {
         let props = props.clone();
-        Callback::from(move |ms: Option<f64>| {
-            let from = Time((ms.unwrap_or(0.0) * 1e3) as u64);
-            props.update_fault(props.fault.moved_to(from), None);
-        })
+        Callback::from(move |from: Span| props.update_fault(props.fault.moved_to(Time(from.0)), None))
     };
     let set_until = {
         let props = props.clone();
-        Callback::from(move |ms: Option<f64>| {
-            let until = ms.map(|ms| Time((ms * 1e3) as u64));
-            props.update_fault(props.fault.with_end(until), None);
-        })
+        Callback::from(move |until| props.update_fault(props.fault.with_end(until), None))
     };
     let from = words::FROM_TIME.get(lang);
     let until = words::UNTIL_TIME.get(lang);
@@ -226,10 +220,10 @@ fn render_fault_form(props: &FaultCardProps) -> Html {
         <div class="fault-form">
             <div class="row times">
                 <span class="row-label">{ from }</span>
-                <NumberBox label={from} value={Some(fault.from.as_ms())} min={0.0} max={600_000.0} on_change={set_from} />
+                <TimeInput label={from} {lang} value={Span(fault.from.0)} least={Span(0)} most={DURATION_MAX} on_change={set_from} />
                 <span class="row-label">{ until }</span>
-                <NumberBox label={until} value={fault.until.map(Time::as_ms)} placeholder={words::TO_THE_END.get(lang)} min={0.0} max={600_001.0} on_change={set_until} />
-                <span class="unit">{ words::MS.get(lang) }</span>
+                <TimeInput label={until} {lang} value={fault.until.map(|until| Span(until.0))} least={Span(fault.from.0 + 1)} most={FAULT_END_MAX}
+                    optional={(words::TO_THE_END.get(lang), set_until.reform(|()| None))} on_change={set_until.reform(|until: Span| Some(Time(until.0)))} />
             </div>
             { render_kind_specific_fields(props) }
         </div>

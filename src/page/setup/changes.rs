@@ -3,9 +3,9 @@
 
 use super::{SetupSectionProps, render_collapsible};
 use crate::controls::icons::{Icon, icon};
-use crate::controls::{NumberBox, SegmentedControl};
+use crate::controls::{NumberBox, SegmentedControl, TimeInput};
 use crate::words::{self, localize};
-use quorate::model::{NodeId, Time};
+use quorate::model::{NodeId, Span, Time};
 use quorate::quorum::{Rule, WEIGHT_MAX};
 use quorate::scenario::CHANGES_MAX;
 use quorate::session::SetupEdit;
@@ -82,11 +82,7 @@ fn RuleChangeForm(props: &RuleChangeFormProps) -> Html {
     };
     let at = {
         let (set, change) = (set.clone(), change.clone());
-        Callback::from(move |ms: Option<f64>| {
-            if let Some(ms) = ms {
-                set(PlannedReconfiguration { at: Time((ms * 1e3) as u64), ..change.clone() });
-            }
-        })
+        Callback::from(move |at: Span| set(PlannedReconfiguration { at: Time(at.0), ..change.clone() }))
     };
     let way = {
         let (set, change) = (set.clone(), change.clone());
@@ -132,11 +128,12 @@ fn RuleChangeForm(props: &RuleChangeFormProps) -> Html {
             <div class="row">
                 <span class="row-label">{ words::CHANGE_AT.get(lang) }</span>
                 <span class="row-control">
-                    <NumberBox
+                    <TimeInput
                         label={format!("{name}: {}", words::CHANGE_AT.get(lang))}
-                        value={Some(change.at.as_ms())}
-                        min={0.0}
-                        max={scenario.duration.as_ms()}
+                        {lang}
+                        value={Span(change.at.0)}
+                        least={Span(0)}
+                        most={scenario.duration}
                         on_change={at}
                     />
                 </span>

@@ -2,16 +2,15 @@
 
 use super::{SetupSectionProps, render_collapsible};
 use crate::controls::icons::{Icon, icon};
-use crate::controls::{NumberBox, Picker, RangeSlider, SegmentedControl, Slider, SliderScale, Toggle};
+use crate::controls::{
+    NumberBox, Picker, SegmentedControl, Slider, SliderScale, TimeInput, Toggle, render_time_range,
+};
 use crate::words::{self, localize};
 use quorate::model::{NodeId, Span, SpanRange, Text, Time};
-use quorate::scenario::CLIENTS_MAX;
+use quorate::scenario::{CLIENTS_MAX, DURATION_MAX, REQUEST_INTERVAL_MIN, RETRY_TIMEOUT_MIN};
 use quorate::session::{Command, SetupEdit};
 use quorate::sim::{ClientPlan, Pace, WorkloadKind};
 use yew::prelude::*;
-
-/// The upper bound of the sliders for pauses, rates and retries, in µs, unless the current value is larger.
-const SLIDER_US_MAX: u64 = 2_000_000;
 
 #[component]
 pub(super) fn ClientsSection(props: &SetupSectionProps) -> Html {
@@ -101,11 +100,11 @@ fn ClientForm(props: &ClientFormProps) -> Html {
             editor.change(None, |plan| plan.limit = limit.map(|n| n as u32))
         })
     };
-    let start = {
+    let time_row = |what: Text, value: Span, least: Span, set: fn(&mut ClientPlan, Span)| {
         let editor = editor.clone();
-        Callback::from(move |ms: Option<f64>| {
-            editor.change(None, |plan| plan.start = Time((ms.unwrap_or(0.0) * 1e3) as u64))
-        })
+        let on_change = move |time| editor.change(None, |plan| set(plan, time));
+        let field = html! { <TimeInput label={label(what)} {lang} {value} {least} most={DURATION_MAX} steppers=true {on_change} /> };
+        super::render_setting_row(what.get(lang), "", field)
     };
     let mut targets = vec![AttrValue::from(words::ANY.get(lang))];
     targets.extend(
@@ -133,12 +132,8 @@ fn ClientForm(props: &ClientFormProps) -> Html {
                 plan.reads = plan.reads.min(100 - plan.cas.min(100));
             }) }
             { amount(words::REG_KEYS, u64::from(plan.keys), 1, u64::from(plan.keys.max(16)), "", |plan, value| plan.keys = value as u8) }
-            { render_retry_row(&editor, plan, lang, label(words::RETRY)) }
-            <div class="row pair">
-                <span class="row-label">{ words::STARTS.get(lang) }</span>
-                <NumberBox label={label(words::STARTS)} value={Some(plan.start.as_ms())} min={0.0} max={600_000.0} on_change={start} />
-                <span class="unit">{ words::MS.get(lang) }</span>
-            </div>
+            { time_row(words::RETRY, plan.retry, RETRY_TIMEOUT_MIN, |plan, time| plan.retry = time) }
+            { time_row(words::STARTS, Span(plan.start.0), Span(0), |plan, time| plan.start = Time(time.0)) }
             <div class="row pair">
                 <span class="row-label">{ words::LIMIT.get(lang) }</span>
                 <NumberBox label={label(words::LIMIT)} value={plan.limit.map(f64::from)} placeholder={words::NO_LIMIT.get(lang)} min={1.0} max={1e6} on_change={limit} />
@@ -147,7 +142,7 @@ fn ClientForm(props: &ClientFormProps) -> Html {
     }
 }
 
-/// Renders the choice between a closed-loop and an open-loop client, and the sliders for the chosen kind.
+/// Renders the choice between a closed-loop and an open-loop client, and the controls for the chosen kind.
 fn pace_rows(editor: &ClientEditor, name: &str, plan: &ClientPlan) -> Html {
     let lang = editor.props.lang;
     let label = format!("{name}: {}", words::PACE.get(lang));
@@ -171,7 +166,7 @@ fn pace_rows(editor: &ClientEditor, name: &str, plan: &ClientPlan) -> Html {
                     { number_row(editor, name, words::WINDOW, u64::from(window), (1, 64.max(u64::from(window))), "", |plan, value| {
                         if let Pace::Closed { window, .. } = &mut plan.pace { *window = value as u16; }
                     }) }
-                    { duration_range_row(editor, name, words::THINK, think, |plan, range| {
+                    { duration_range_row(editor, name, words::THINK, think, Span(0), |plan, range| {
                         if let Pace::Closed { think, .. } = &mut plan.pace { *think = range; }
                     }) }
                 </div>
@@ -180,7 +175,7 @@ fn pace_rows(editor: &ClientEditor, name: &str, plan: &ClientPlan) -> Html {
         Pace::Open { every } => (
             1,
             html! {
-                <div>{ duration_range_row(editor, name, words::EVERY, every, |plan, range| plan.pace = Pace::Open { every: range }) }</div>
+                <div>{ duration_range_row(editor, name, words::EVERY, every, REQUEST_INTERVAL_MIN, |plan, range| plan.pace = Pace::Open { every: range }) }</div>
             },
         ),
     };
@@ -215,51 +210,22 @@ fn number_row(
     super::render_setting_row(what, text, slider)
 }
 
-/// Renders a slider for a range of durations of the client called `name`.
+/// Renders the fields for a range of durations of the client called `name`.
 fn duration_range_row(
     editor: &ClientEditor,
     name: &str,
     what: Text,
     range: SpanRange,
+    least: Span,
     set: fn(&mut ClientPlan, SpanRange),
 ) -> Html {
-    let (props, lang) = (&editor.props, editor.props.lang);
+    let (editor, lang) = (editor.clone(), editor.props.lang);
     let label = format!("{name}: {}", what.get(lang));
-    let editor = editor.clone();
-    let (low, high) = (range.least.0, range.most.0);
-    let slider = html! {
-        <RangeSlider
-            host={props.host.clone()}
-            low_label={localize(words::SHORTEST, lang, &[("what", &label)])}
-            high_label={localize(words::LONGEST, lang, &[("what", &label)])}
-            {low} {high}
-            low_text={words::format_span(low)}
-            high_text={words::format_span(high)}
-            scale={SliderScale::Cubic { min: 0, max: SLIDER_US_MAX.max(high) }}
-            on_change={Callback::from(move |((low, high), gesture)| {
-                editor.change(Some(gesture), |plan| set(plan, SpanRange { least: Span(low), most: Span(high) }));
-            })}
-        />
-    };
-    super::render_setting_row(what.get(lang), words::format_span_range(low, high), slider)
-}
-
-fn render_retry_row(
-    editor: &ClientEditor,
-    plan: &ClientPlan,
-    lang: quorate::model::Lang,
-    label: String,
-) -> Html {
-    let (editor, host) = (editor.clone(), editor.props.host.clone());
-    let value = plan.retry.0;
-    let text = words::format_span(value);
+    let on_change = Callback::from(move |range| editor.change(None, |plan| set(plan, range)));
     super::render_setting_row(
-        words::RETRY.get(lang),
-        text.clone(),
-        html! {
-            <Slider {host} {label} {value} scale={SliderScale::Cubic { min: 1_000, max: (SLIDER_US_MAX * 2).max(value) }} {text}
-                on_change={Callback::from(move |(us, gesture)| editor.change(Some(gesture), |plan| plan.retry = Span(us)))} />
-        },
+        what.get(lang),
+        "",
+        render_time_range(&label, lang, range, (least, DURATION_MAX), &on_change),
     )
 }
 

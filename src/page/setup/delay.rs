@@ -1,11 +1,11 @@
 //! An editor for the distribution of a delay.
 
 use super::render_setting_row;
-use crate::controls::{Picker, RangeSlider, Slider, SliderScale};
+use crate::controls::{Picker, Slider, SliderScale, TimeInput, render_time_range};
 use crate::host::Host;
 use crate::words::{self, localize};
-use quorate::model::{Lang, Text};
-use quorate::sim::Delay;
+use quorate::model::{Lang, Span, SpanRange, Text};
+use quorate::sim::{DELAY_MAX, Delay};
 use yew::prelude::*;
 
 #[derive(Clone, PartialEq, Properties)]
@@ -32,9 +32,6 @@ const DISTRIBUTION_NAMES: [quorate::model::Text; 8] = [
 /// The number of delay distributions at the start of `DISTRIBUTION_NAMES` that the menu always offers. The others
 /// appear only while in use.
 const STANDARD_DISTRIBUTION_COUNT: usize = 6;
-
-/// The upper bound of the sliders, in µs, unless the current value is larger.
-const SLIDER_US_MAX: u64 = 500_000;
 
 #[component]
 pub(crate) fn DelayEditor(props: &DelayEditorProps) -> Html {
@@ -80,25 +77,11 @@ fn render_parameters(props: &DelayEditorProps) -> Html {
             <div>{ duration_row(props, words::VALUE, *us as f64, |_, us| Delay::Constant(us as u64)) }</div>
         },
         Delay::Uniform { least, most } => {
-            let on_change = on_change.clone();
-            let slide = Callback::from(move |((least, most), gesture): ((u64, u64), u32)| {
-                on_change.emit((Delay::Uniform { least, most }, Some(gesture)));
-            });
-            html! {
-                <div>{ render_setting_row(words::BETWEEN.get(lang), words::format_span_range(*least, *most), html! {
-                    <RangeSlider
-                        host={props.host.clone()}
-                        low_label={localize(words::SHORTEST, lang, &[("what", label)])}
-                        high_label={localize(words::LONGEST, lang, &[("what", label)])}
-                        low={*least}
-                        high={*most}
-                        low_text={words::format_span(*least)}
-                        high_text={words::format_span(*most)}
-                        scale={SliderScale::Cubic { min: 0, max: SLIDER_US_MAX.max(*most) }}
-                        on_change={slide}
-                    />
-                }) }</div>
-            }
+            let range = SpanRange { least: Span(*least), most: Span(*most) };
+            let on_change = on_change
+                .reform(|to: SpanRange| (Delay::Uniform { least: to.least.0, most: to.most.0 }, None));
+            let fields = render_time_range(label, lang, range, (Span(0), DELAY_MAX), &on_change);
+            html! { <div>{ render_setting_row(words::BETWEEN.get(lang), "", fields) }</div> }
         }
         Delay::Normal { mean, deviation } => html! {
             <div>
@@ -142,31 +125,15 @@ fn render_parameters(props: &DelayEditorProps) -> Html {
     }
 }
 
-/// Renders a slider for a distribution parameter that is a duration in microseconds.
+/// Renders a field for a distribution parameter that is a duration in microseconds.
 fn duration_row(props: &DelayEditorProps, name: Text, us: f64, make: fn(&Delay, f64) -> Delay) -> Html {
     let DelayEditorProps { label, delay, lang, on_change, .. } = props;
-    let lang = *lang;
-    let value = us.max(0.0) as u64;
-    let (delay, on_change) = (delay.clone(), on_change.clone());
-    let slide = Callback::from(move |(us, gesture): (u64, u32)| {
-        on_change.emit((make(&delay, us as f64), Some(gesture)));
-    });
-    let text = words::format_span(value);
-    let name = name.get(lang);
-    render_setting_row(
-        name,
-        text.clone(),
-        html! {
-            <Slider
-                host={props.host.clone()}
-                label={format!("{label}: {name}")}
-                {value}
-                scale={SliderScale::Cubic { min: 0, max: SLIDER_US_MAX.max(value) }}
-                {text}
-                on_change={slide}
-            />
-        },
-    )
+    let (lang, name, delay) = (*lang, name.get(*lang), delay.clone());
+    let on_change = on_change.reform(move |time: Span| (make(&delay, time.0 as f64), None));
+    let field = html! {
+        <TimeInput label={format!("{label}: {name}")} {lang} value={Span(us as u64)} least={Span(0)} most={DELAY_MAX} steppers=true {on_change} />
+    };
+    render_setting_row(name, "", field)
 }
 
 /// Renders a slider for a distribution's shape parameter. `min` and `max` are in hundredths.

@@ -2,27 +2,22 @@
 
 use super::{SetupSectionProps, render_collapsible, render_setting_row};
 use crate::controls::icons::{Icon, icon};
-use crate::controls::{NumberBox, Slider, SliderScale, Toggle};
+use crate::controls::{NumberBox, TimeInput, Toggle};
 use crate::platform::dom;
 use crate::words;
-use quorate::model::Span;
-use quorate::scenario::DURATION_MAX;
-use quorate::session::{Command, SetupEdit};
+use quorate::scenario::{DURATION_MAX, DURATION_MIN};
+use quorate::session::SetupEdit;
 use yew::prelude::*;
 
 /// The greatest seed that a number input represents exactly.
 const SEED_MAX: f64 = 9_007_199_254_740_991.0;
-/// The upper bound of the duration slider in µs, unless the run is longer.
-const SLIDER_US_MAX: u64 = 60_000_000;
 
 #[component]
 pub(super) fn RunSection(props: &SetupSectionProps) -> Html {
     let (scenario, lang) = (&props.scenario.0, props.lang);
-    let slide = {
+    let set_length = {
         let host = props.host.clone();
-        Callback::from(move |(us, gesture): (u64, u32)| {
-            host.perform(Command::edit(SetupEdit::Duration(Span(us)), Some(gesture)));
-        })
+        Callback::from(move |length| host.perform(SetupEdit::Duration(length)))
     };
     let set_seed = {
         let host = props.host.clone();
@@ -40,19 +35,10 @@ pub(super) fn RunSection(props: &SetupSectionProps) -> Html {
         let host = props.host.clone();
         Callback::from(move |on: bool| host.perform(SetupEdit::TimersByHand(on)))
     };
-    let length = scenario.duration.0;
-    let text = words::format_span(length);
     let body = html! {
         <>
-            { (!props.host.read(quorate::session::Session::is_live)).then(|| render_setting_row(words::LENGTH.get(lang), text.clone(), html! {
-                <Slider
-                    host={props.host.clone()}
-                    label={words::LENGTH.get(lang)}
-                    value={length}
-                    scale={SliderScale::Cubic { min: 100_000, max: SLIDER_US_MAX.max(length).min(DURATION_MAX.0) }}
-                    {text}
-                    on_change={slide}
-                />
+            { (!props.host.read(quorate::session::Session::is_live)).then(|| render_setting_row(words::LENGTH.get(lang), "", html! {
+                <TimeInput label={words::LENGTH.get(lang)} {lang} value={scenario.duration} least={DURATION_MIN} most={DURATION_MAX} steppers=true on_change={set_length} />
             })) }
             <div class="row">
                 <span class="row-label">{ words::SEED.get(lang) }</span>

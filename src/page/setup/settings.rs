@@ -1,11 +1,11 @@
 //! The settings of the protocol: timings, switches and flaws.
 
 use super::{SetupSectionProps, render_collapsible, render_setting_row};
-use crate::controls::{LinkMatrix, Picker, RangeSlider, Slider, SliderScale, Toggle};
+use crate::controls::{LinkMatrix, Picker, Slider, SliderScale, TimeInput, Toggle, render_time_range};
 use crate::words::{self, localize};
-use quorate::model::{Setting, SettingGroup, SettingKind, SettingValue, Span, SpanRange};
+use quorate::model::{Setting, SettingGroup, SettingKind, SettingValue, Span};
 use quorate::scenario::Parameter;
-use quorate::session::{Command, SetupEdit};
+use quorate::session::SetupEdit;
 use yew::prelude::*;
 
 #[component]
@@ -51,41 +51,18 @@ pub(super) fn render_control(props: &SetupSectionProps, setting: &'static Settin
     let value = props.scenario.0.settings.get(setting.id).unwrap_or(setting.kind.default_value());
     match (setting.kind, value) {
         (SettingKind::Span { least, most, .. }, SettingValue::Span(now)) => {
-            let text = words::format_span(now.0);
-            let slide = Callback::from(move |(us, gesture)| set(us, Some(gesture)));
+            let on_change = move |time: Span| set(time.0, None);
             render_setting_row(
                 name,
-                text.clone(),
-                html! {
-                    <Slider host={props.host.clone()} label={name} value={now.0} scale={SliderScale::Cubic { min: least.0, max: most.0 }} {text} on_change={slide} />
-                },
+                "",
+                html! { <TimeInput label={name} {lang} value={now} {least} {most} steppers=true {on_change} /> },
             )
         }
         (SettingKind::Range { least, most, .. }, SettingValue::Range(now)) => {
-            let slide = Callback::from(move |((low, high), gesture)| {
-                let range = SpanRange { least: Span(low), most: Span(high) };
-                host.perform(Command::edit(
-                    SetupEdit::Setting(setting.id, SettingValue::Range(range)),
-                    Some(gesture),
-                ));
+            let on_change = Callback::from(move |range| {
+                host.perform(SetupEdit::Setting(setting.id, SettingValue::Range(range)))
             });
-            render_setting_row(
-                name,
-                words::format_span_range(now.least.0, now.most.0),
-                html! {
-                    <RangeSlider
-                        host={props.host.clone()}
-                        low_label={localize(words::SHORTEST, lang, &[("what", name)])}
-                        high_label={localize(words::LONGEST, lang, &[("what", name)])}
-                        low={now.least.0}
-                        high={now.most.0}
-                        low_text={words::format_span(now.least.0)}
-                        high_text={words::format_span(now.most.0)}
-                        scale={SliderScale::Cubic { min: least.0, max: most.0 }}
-                        on_change={slide}
-                    />
-                },
-            )
+            render_setting_row(name, "", render_time_range(name, lang, now, (least, most), &on_change))
         }
         (SettingKind::Number { least, most, .. }, SettingValue::Number(now)) => {
             let text = now.to_string();

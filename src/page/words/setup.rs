@@ -60,7 +60,7 @@ super::words! {
     CHANGE_BY_HAND: "Change manually";
     CHANGE_BY_LOG: "Change through the log";
     CHANGE_N: "Change {n}";
-    CHANGE_AT: "Time (ms)";
+    CHANGE_AT: "Time";
     FIRE_TIMERS: "Fire timers manually";
     FIRE_TIMERS_HELP: "Timers do not fire automatically, and clients do not retry. Select a node to fire its timers.";
     BY_HAND_NOW: "manually";

@@ -31,7 +31,7 @@ pub const DURATION_MAX: Span = Span::ms(600_000);
 pub const FAULTS_MAX: usize = 200;
 /// The latest end time of a fault. It is one second after the longest run, so that a fault that starts at the last
 /// moment still has a duration.
-pub(crate) const FAULT_END_MAX: Span = Span(DURATION_MAX.0 + 1_000_000);
+pub const FAULT_END_MAX: Span = Span(DURATION_MAX.0 + 1_000_000);
 /// The maximum number of weight and threshold changes in a scenario. Every pair of changes has a joint quorum rule,
 /// so the cost grows quadratically.
 pub const CHANGES_MAX: usize = 32;
@@ -85,9 +85,9 @@ pub(crate) const WINDOW_MAX: u16 = 1_000;
 pub const KEYS_MAX: u8 = 100;
 /// The minimum interval between the requests of an open-loop client. It is not zero, because virtual time would
 /// then never advance.
-pub(crate) const REQUEST_INTERVAL_MIN: Span = Span(100);
+pub const REQUEST_INTERVAL_MIN: Span = Span(100);
 /// The minimum time after which a client retries a request.
-pub(crate) const RETRY_TIMEOUT_MIN: Span = Span::ms(1);
+pub const RETRY_TIMEOUT_MIN: Span = Span::ms(1);
 
 /// The maximum number of samples in an empirical distribution.
 pub(crate) const EMPIRICAL_MAX: usize = 1_000;
