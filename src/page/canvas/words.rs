@@ -22,7 +22,7 @@ crate::words::words! {
     HOW_SITES_SHORT: "Drag the nodes";
     SITE: "Site";
     REMOVE_SITE: "Remove the site";
-    LATENCY_TO: "Latency to {site} (ms)";
+    ROUND_TRIP_TO: "Round trip (ping) to {site}";
     LEADS_FIRST: "Initial leader";
     ARBITER: "Arbiter";
     LEARNER: "Learner";

@@ -2,7 +2,7 @@
 //! is loaded lazily.
 
 use crate::canvas::words;
-use crate::controls::{NumberBox, TextBox};
+use crate::controls::{NumberBox, TextBox, TimeInput};
 use crate::host::Host;
 use crate::words::localize;
 use quorate::draw::TapTarget;
@@ -129,24 +129,23 @@ pub(super) fn render_site_config(
     })
 }
 
-/// Renders the input for the latency between two sites.
+/// Renders the input for the round-trip time between two sites. The scenario stores the one-way delay.
 pub(super) fn render_latency_input(host: &Host, ends: [usize; 2], lang: Lang) -> Option<Html> {
     let (between, value) = host.read(|session: &Session| {
         let scenario = session.may_rename().then(|| session.scenario())?;
         let [one, other] = ends.map(|end| scenario.sites.get(end).map(|site| site.name.clone()));
         let (one, other) = (one?, other?);
         let known = scenario.latencies.iter().find(|latency| latency.joins(&one, &other));
-        Some(([one, other], known.map(|latency| latency.delay.most.as_ms())))
+        Some(([one, other], known.map(|latency| Span(2 * latency.delay.most.0))))
     })?;
-    let label = localize(words::LATENCY_TO, lang, &[("site", &between[1])]);
+    let label = localize(words::ROUND_TRIP_TO, lang, &[("site", &between[1])]);
     let host = host.clone();
-    let on_change = Callback::from(move |ms: Option<f64>| {
-        host.perform(TopologyEdit::Latency(between.clone(), ms.map(|ms| Span((ms * 1e3).round() as u64))));
-    });
+    let set = Callback::from(move |delay| host.perform(TopologyEdit::Latency(between.clone(), delay)));
+    let on_change = set.reform(|round_trip: Span| Some(Span(round_trip.0.div_ceil(2))));
     Some(html! {
         <label class="pic-votes">
             { label.clone() }
-            <NumberBox {label} {value} min={0.0} max={DELAY_MAX.as_ms()} step={0.1} {on_change} />
+            <TimeInput {label} {lang} {value} least={Span(0)} most={Span(2 * DELAY_MAX.0)} optional={("", set.reform(|()| None))} {on_change} />
         </label>
     })
 }

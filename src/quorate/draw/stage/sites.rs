@@ -17,6 +17,13 @@ impl DrawingBuilder<'_> {
             let [Some((_, one)), Some((_, other))] = boxes else { continue };
             let (x, y) = direction(one.centre(), other.centre());
             let (from, to) = (one.edge_point((x, y), false), other.edge_point((-x, -y), false));
+            // A figure shows the scenario's one-way delay, which its control may vary.
+            let (ways, kind) = if self.scene.is_figure { (1.0, None) } else { (2.0, Some("RTT")) };
+            let latency =
+                trunk.latency.map(|range| match [range.least, range.most].map(|end| ways * end.as_ms()) {
+                    [_, most] if range.least == range.most => format!("{most} ms"),
+                    [least, most] => format!("{least}–{most} ms"),
+                });
             let mut others =
                 self.positions.sites.iter().filter(|(site, _)| !trunk.site_indices.contains(site));
             if (!trunk.is_cut || trunk.has_partition_line)
@@ -25,7 +32,7 @@ impl DrawingBuilder<'_> {
                 if self.scene.is_figure
                     && self.positions.sites.len() == 3
                     && one.y == other.y
-                    && let Some(latency) = &trunk.latency
+                    && let Some(latency) = &latency
                 {
                     shapes.extend(self.draw_bypass_link([one, other], latency));
                 }
@@ -42,8 +49,12 @@ impl DrawingBuilder<'_> {
                 shapes.push(Shape::path("sc-cross", cross_path(middle, 8.0)));
                 self.label_placer.reserve(Rect::from_centre(middle, (20.0, 20.0)));
                 name = said!(lang, "Link {ends}, cut", ends = format!("{first} ↔ {second}"));
-            } else if let Some(latency) = &trunk.latency {
-                let size = (estimate_text_width(latency, (font - 3.0).max(FONT_SIZE_MIN)), font);
+            } else if let Some(latency) = &latency {
+                let lines: Vec<&str> = kind.into_iter().chain([latency.as_str()]).collect();
+                let size = (
+                    estimate_text_width(latency, (font - 3.0).max(FONT_SIZE_MIN)),
+                    font * lines.len() as f64,
+                );
                 let away = 4.0 + (size.0 * y.abs() + size.1 * x.abs()) / 2.0;
                 let sideways = (middle.0 + size.0 / 2.0 + 9.0, middle.1);
                 let spots = [(middle.0 + y * away, middle.1 - x * away), sideways]
@@ -52,9 +63,12 @@ impl DrawingBuilder<'_> {
                     |spot: &&Rect| self.positions.sites.iter().all(|(_, area)| !area.intersects(spot));
                 if let Some(spot) = spots.iter().find(is_outside) {
                     self.label_placer.reserve_label(*spot);
-                    shapes.push(text("dim rimmed", spot.centre(), font - 3.0, latency));
+                    for (line, row) in lines.iter().zip(0_u8..) {
+                        let at = (spot.x, spot.y + f64::from(row) * font - (size.1 - font) / 2.0);
+                        shapes.push(text("dim rimmed", at, font - 3.0, *line));
+                    }
                 }
-                name = format!("{name}{}{latency}", lang.marks().comma);
+                name = format!("{name}{}{}", lang.marks().comma, lines.join(" "));
             }
             let shape = Shape::group("", vec![Shape::path("sc-reach", polyline_path([from, to]))]);
             items.push(InteractiveItem {

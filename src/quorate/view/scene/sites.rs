@@ -2,7 +2,7 @@
 
 use super::network::{LinkState, PartitionSide, SceneLink};
 use super::wording::SceneFormatter;
-use crate::model::{NodeSet, Site};
+use crate::model::{NodeSet, Site, SpanRange};
 use crate::sim::{Frame, Health};
 
 /// A site and its current status.
@@ -17,8 +17,8 @@ pub(crate) struct SceneSite {
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct SceneSiteLink {
     pub site_indices: [usize; 2],
-    /// The formatted latency.
-    pub latency: Option<String>,
+    /// The one-way delay.
+    pub latency: Option<SpanRange>,
     /// Whether no message gets through, in either direction.
     pub is_cut: bool,
     /// Whether a partition line already separates the two sites.
@@ -53,10 +53,7 @@ pub(super) fn build_sites(
                 !ends.and(site.nodes).is_empty() && !ends.and(other.nodes).is_empty()
             };
             links.retain(|link| !(is_cut && link.state == LinkState::Cut && crosses(link)));
-            let latency = topology.latency(site, other).map(|range| match range.least == range.most {
-                true => format!("{} ms", range.most.as_ms()),
-                false => format!("{}–{} ms", range.least.as_ms(), range.most.as_ms()),
-            });
+            let latency = topology.latency(site, other);
             // Sites with several kinds of nodes need more room, so only draw links that carry information.
             let is_wanted = latency.is_some() || words.layout.groups.len() == 1;
             let has_partition_line = !sides.is_empty()
