@@ -152,6 +152,7 @@ const LAYERS: &[(&str, &[&str])] = &[
             "wording",
             "catalogue",
             "scenario",
+            "sweep",
             "survive",
             "view",
             "cause",

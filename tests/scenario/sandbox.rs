@@ -3,6 +3,7 @@
 mod controls;
 mod elections;
 mod links;
+mod look_ahead;
 mod picture;
 mod present;
 mod time_bar;
@@ -167,7 +168,7 @@ fn a_crash_lasts_until_the_restart_and_an_action_after_a_rewind_replaces_the_fut
 }
 
 #[test]
-fn a_what_if_is_compared_up_to_the_playhead_and_keeps_the_live_actions_in_both_runs() {
+fn a_what_if_is_compared_past_the_playhead_and_keeps_the_live_actions_in_both_runs() {
     let mut session = sandbox("raft");
     play(&mut session, 500);
     let first = leader(&session);
@@ -178,7 +179,7 @@ fn a_what_if_is_compared_up_to_the_playhead_and_keeps_the_live_actions_in_both_r
     let changed = session.what_changed().expect("a comparison");
     assert_eq!(
         (changed.edits.len(), changed.comparison.original.end, changed.comparison.edited.end),
-        (1, now, now)
+        (1, now + Span::ms(2_000), now + Span::ms(2_000))
     );
     assert!(changed.cause.round.is_some() && !session.playback().playing && session.frame().at == now);
     session.apply(Playback::Play);
@@ -296,8 +297,8 @@ fn each_side_of_a_fork_has_its_own_undo() {
 }
 
 #[test]
-fn a_what_if_ignores_later_repairs_and_can_be_stepped_through() {
-    let headlines = [false, true].map(|is_repaired| {
+fn a_what_if_includes_the_repairs_that_lie_ahead_and_can_be_stepped_through() {
+    let outage_ends = [false, true].map(|is_repaired| {
         let mut session = sandbox("raft");
         play(&mut session, 500);
         act(&mut session, FaultEdit::crash(NodeId(1)));
@@ -309,10 +310,17 @@ fn a_what_if_ignores_later_repairs_and_can_be_stepped_through() {
         set(&mut session, Parameter::Weight(NodeId(1)), 5);
         session.apply(Playback::Seek(Time::ms(400)));
         session.apply(Playback::Step(1));
-        assert_eq!(session.seekable_end(), Time::ms(1_000));
-        session.what_changed().expect("a comparison").headline.clone()
+        assert_eq!(session.look_ahead(), Some(Time::ms(1_000)..Time::ms(3_000)));
+        session
+            .what_changed()
+            .expect("a comparison")
+            .comparison
+            .edited
+            .outages
+            .last()
+            .map(|outage| outage.until)
     });
-    assert_eq!(headlines[0], headlines[1]);
+    assert!(outage_ends[0] == Some(Time::ms(3_000)) && outage_ends[1] < outage_ends[0], "{outage_ends:?}");
 }
 
 #[test]

@@ -10,7 +10,8 @@ use crate::host::{Host, PanelProps};
 use crate::platform::dom;
 use crate::timeline::outcome_bar::suggest_different_outcome;
 use quorate::explain::ChangeEffect;
-use quorate::model::{Lang, Text};
+use quorate::model::{Lang, Text, said};
+use quorate::session::Session;
 use quorate::wording::ChangeRow;
 use yew::prelude::*;
 
@@ -85,13 +86,17 @@ fn ChangesTable(PanelProps { host, lang, .. }: &PanelProps) -> Html {
         };
         html! { <p class={classes!("cost", class)}><b>{ cost.label }</b>{ host.apply_names(&cost.text) }</p> }
     });
+    let period = host.read(Session::look_ahead).map(|ahead| {
+        let [end, length] = [ahead.end.0, (ahead.end - ahead.start).0].map(crate::words::format_span);
+        html! { <p>{ said!(lang, "Compared up to {end}, including {length} not yet played.", end, length) }</p> }
+    });
     html! {
         <div class="changes-table">
             <div class="deciding-room" aria-busy={changed.is_cause_pending.to_string()}>
                 { for round::render_deciding_round(host, &changed, lang) }
             </div>
             <div>
-                { for changed.cause.scope.iter().map(|scope| html! { <p>{ host.apply_names(scope.get(lang)) }</p> }).chain(cost) }
+                { for changed.cause.scope.iter().map(|scope| html! { <p>{ host.apply_names(scope.get(lang)) }</p> }).chain(cost).chain(period) }
             </div>
             <details id={TABLE_ID} ontoggle={|_| dom::scroll_into_view(TABLE_ID)}>
                 <summary>{ text!("All changes").get(lang) }</summary>

@@ -102,7 +102,7 @@ pub(crate) fn CompactTimeline(props: &CompactTimelineProps) -> Html {
         shown.replace_with(|shown| {
             host.read(|session| {
                 if session.is_live() {
-                    recent::visible_range(*shown, session.frame().at, width, session.normal_live_ratio())
+                    recent::visible_range(*shown, session, width)
                 } else {
                     (0.0, end_of_activity(session).0 as f64)
                 }
@@ -139,6 +139,15 @@ pub(crate) fn CompactTimeline(props: &CompactTimelineProps) -> Html {
         .read(|session| layout_fault_bars(host, session, &listed, &lanes, (top, row, rows), *movable, lang));
     let mut ground = draw_time_axis(&lanes, if is_live { lanes.end() } else { end }, above, height);
     ground.push(row_label(text!("Faults").get(lang), top + row / 2.0, &lanes));
+    ground.extend(host.read(Session::look_ahead).map(|ahead| {
+        let [left, right] = [ahead.start, ahead.end].map(|at| round(lanes.x(at.min(lanes.end()))));
+        let (area, label) =
+            (format!("M{left} {above:.1}H{right}V{height:.1}H{left}z"), text!("simulated ahead").get(lang));
+        Shape::group(
+            "look-ahead",
+            vec![Shape::path("", area), Shape::words("", (lanes.x(lanes.end()) - 4.0, height - 4.0), label)],
+        )
+    }));
     let faults = windows.into_iter().map(|mark| {
         let place = mark.place;
         if *movable {

@@ -150,9 +150,7 @@ fn use_visible_range(host: &Host, window: &ZoomState, width: f64) -> ((f64, f64)
     let recent = use_mut_ref(|| (0.0, 0.0));
     let recent = host.read(|session| {
         session.is_live().then(|| {
-            recent.replace_with(|shown| {
-                recent::visible_range(*shown, session.frame().at, width, session.normal_live_ratio())
-            });
+            recent.replace_with(|shown| recent::visible_range(*shown, session, width));
             *recent.borrow()
         })
     });

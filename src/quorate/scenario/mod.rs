@@ -95,6 +95,7 @@ pub use parameter::Parameter;
 pub use published::PUBLISHED_EXPERIMENTS;
 pub use quorum_notation::QuorumNotation;
 pub use recording::{Legend, Recording};
+pub(crate) use sandbox::LOOK_AHEAD_TIMEOUTS;
 pub use sandbox::{BRIEF_PAUSE, NetworkCondition};
 pub use series::{SweepSpec, SweepStatistic};
 pub use side_by_side::{Fork, SecondProtocol};

@@ -2,7 +2,9 @@
 
 use super::{DURATION_MAX, Scenario};
 use crate::catalogue::{self, Entry, Problem};
-use crate::model::{Lang, Latency, NodeId, NodeSet, Site, Span, SpanRange, Text, Time};
+use crate::model::{
+    Lang, Latency, NodeId, NodeSet, Setting, SettingValue, Site, Span, SpanRange, Text, Time, Topology,
+};
 use crate::sim::{
     ClientPlan, Delay, Fault, FaultKind, ManualAction, Pace, PlannedReconfiguration, SimulatedRun,
     WorkloadKind,
@@ -23,6 +25,9 @@ const REGIONS: [Text; 3] = [text!("East"), text!("West"), text!("Europe")];
 /// Two regions, by index, and the one-way delay between them in ms.
 const REGION_LATENCIES: [([usize; 2], u64); 3] = [([0, 1], 32), ([0, 2], 40), ([1, 2], 70)];
 const PPM_PER_PERCENT: u64 = 10_000;
+/// The number of timeouts for which a live run is simulated ahead before it is judged.
+pub(crate) const LOOK_AHEAD_TIMEOUTS: u64 = 5;
+const LOOK_AHEAD_MIN: Span = Span::ms(2_000);
 
 /// A fault on all links between nodes, which the sandbox sets with a slider.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -234,6 +239,37 @@ impl Scenario {
             live.duration = Self::plain(self.entry, 0).duration;
         }
         live
+    }
+
+    /// Returns how far past the playhead a live run must be simulated before it is judged: several times its longest timeout.
+    pub(crate) fn look_ahead(&self) -> Span {
+        let failover = self.entry.failover_duration.map(|duration| duration(&self.settings));
+        let timeout = |setting: &Setting| match self.settings.get(setting.id)? {
+            // A real system also has defaults of minutes that play no part in a failover.
+            value if failover.is_some() && value == setting.kind.default_value() => None,
+            SettingValue::Span(most) | SettingValue::Range(SpanRange { most, .. }) => Some(most),
+            SettingValue::Switch(_)
+            | SettingValue::Number(_)
+            | SettingValue::Choice(_)
+            | SettingValue::Links(_) => None,
+        };
+        let longest = self.spec().settings.iter().filter_map(timeout).chain(failover).max();
+        Span(LOOK_AHEAD_TIMEOUTS * longest.unwrap_or_default().0).max(LOOK_AHEAD_MIN)
+    }
+
+    /// Returns whether the simulator gets the same input for both scenarios, apart from the names of sites.
+    pub(crate) fn has_same_input(&self, other: &Self) -> bool {
+        let input = |scenario: &Self| {
+            let mut plan = scenario.plan();
+            let Topology { sites, latencies, .. } = &mut plan.topology;
+            let ends = latencies.iter_mut().flat_map(|latency| &mut latency.between);
+            for name in sites.iter_mut().map(|site| &mut site.name).chain(ends) {
+                *name = scenario.sites.iter().take_while(|site| site.name != *name).count().to_string();
+            }
+            (scenario.entry, plan, scenario.settings.clone())
+        };
+        input(self) == input(other)
+            && self.swapped().as_ref().map(input) == other.swapped().as_ref().map(input)
     }
 
     /// Starts a run that ends at `until` but can be [extended](SimulatedRun::extend).

@@ -21,7 +21,7 @@ impl Session {
     pub(super) fn play(&mut self) {
         self.playback.play_to_goal = None;
         if self.is_live() {
-            self.extend_runs_past(self.seekable_end());
+            self.end_what_if();
             self.selection = self.selection.for_new_run();
         } else if self.is_at_end() {
             self.narrator.clear_answers();
@@ -60,7 +60,7 @@ impl Session {
         self.playback.position_us = self.frame().at.0 as f64;
         self.playback.target_time = if is_there { self.frame().at } else { self.clamp_to_run(at) };
         let limit = if self.computing().is_none() { self.computed_until() } else { Time(u64::MAX) };
-        if let Some(live) = &mut self.live {
+        if let Some(live) = self.live.as_mut().filter(|live| live.scenario_before_edit.is_none()) {
             live.played_until = live.played_until.max(self.playback.target_time).min(limit);
         }
         self.changed.moment = true;

@@ -280,7 +280,7 @@ fn the_what_if_compares_the_weights_from_the_start_with_no_change() {
     let changed = session.what_changed().expect("a comparison");
     assert_eq!(
         (changed.edits.len(), changed.edited.changes.len(), changed.comparison.edited.end),
-        (2, 0, now)
+        (2, 0, now + Span::ms(2_000))
     );
     session.apply(History::Undo);
     settle(&mut session);

@@ -172,7 +172,7 @@ pub(crate) fn SweepTab(props: &SearchProps) -> Html {
                 } else {
                     form.to_scenario_json(scenario)
                 };
-                (document, LocalizedText::each(title))
+                (session.extend_sweep(&document).unwrap_or(document), LocalizedText::each(title))
             });
             searches.start(SearchKind::Sweep, TaskRequest::Sweep(SweepRequest { document }), subject);
         })

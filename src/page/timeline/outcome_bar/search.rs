@@ -32,9 +32,7 @@ struct RangeSearchInputs {
 impl RangeSearchInputs {
     fn from_session(session: &Session, parameter: Parameter) -> Option<Self> {
         let scenario = session.scenario_for_sweep();
-        let (least, most) = parameter.range(&scenario)?.into_inner();
-        let range = session.clamp_to_preserve_roles(parameter, least)
-            ..=session.clamp_to_preserve_roles(parameter, most);
+        let range = session.values_to_try(parameter)?;
         let least = parameter.with(&scenario, *range.start())?;
         let pinned = (0..least.thresholds.len()).map(|phase| least.is_threshold_pinned(phase)).collect();
         Some(Self { range, scenario: (least, pinned) })

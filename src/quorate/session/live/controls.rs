@@ -165,7 +165,7 @@ impl Session {
         let (Some(votes), Some(live)) = (votes, self.live.as_mut()) else { return Ok(Applied::Unchanged) };
         let unchanged = Scenario { changes: Vec::new(), ..Scenario::clone(&self.scenario) };
         live.played_until = now;
-        live.scenario_before_edit = Some(live.scenario_for_comparison(&unchanged));
+        live.scenario_before_edit = Some(Rc::new(live.with_look_ahead(&unchanged)));
         let result =
             self.try_edit_with(EditScope::Parameter, None, |before, _| Some(before.starting_with(&votes)));
         if result.is_err() {

@@ -1,5 +1,5 @@
 //! The two kinds of edit in a live session. A *live action* happens at the playhead, and replaces everything after it. Any
-//! other edit is a *what-if*, which stops the run and is compared with the scenario before it.
+//! other edit that can affect the run is a *what-if*, which stops the run and is compared with the scenario before it.
 
 use crate::catalogue::{Entry, PROTOCOLS};
 use crate::model::{Lang, NODES_MAX, Time};
@@ -43,7 +43,7 @@ impl Session {
             {
                 let result = self.edit_setup(&SetupEdit::Nodes(count), None);
                 // As after a change of protocol, the run carries on without a comparison.
-                self.extend_runs_past(self.seekable_end());
+                self.end_what_if();
                 self.suspend(false);
                 return result;
             }
@@ -112,13 +112,16 @@ impl Session {
         // The duration played so far is not part of the edit.
         edited.duration = self.scenario.duration;
         // In the editor of the starting state, there is no run to compare.
-        if scope == EditScope::TextOnly || self.state_editor.is_open {
+        if self.state_editor.is_open {
             return edited;
         }
         if scope != EditScope::FromPlayhead {
+            if edited.has_same_input(&self.scenario) {
+                return edited;
+            }
             if live.scenario_before_edit.is_none() {
                 live.played_until = now;
-                live.scenario_before_edit = Some(live.scenario_for_comparison(&self.scenario));
+                live.scenario_before_edit = Some(Rc::new(live.with_look_ahead(&self.scenario)));
             }
             self.suspend(true);
             return edited;

@@ -1,16 +1,17 @@
 //! Live sessions, whose runs have no fixed end and are extended as the playhead advances.
 //!
 //! Extending a run changes neither the session's scenario nor its undo stack. Tools and exports need a duration, so
-//! they get a copy that ends shortly after the latest time played. That copy is updated whenever the run stops or
+//! they get a copy that ends several timeouts after the latest time played. That copy is updated whenever the run stops or
 //! is edited.
 //!
 //! A run grows in steps of 20 ms. It is never finished, so it has no recovery check. An action at the playhead, such as
 //! a crash or a new weight, removes all later actions, and the run continues. A change to the past, such as moving an
-//! earlier fault, stops the run. The scenarios before and after that change end at the playhead, and are compared like
-//! any others.
+//! earlier fault, stops the run. The scenarios before and after that change end several timeouts after the
+//! playhead, and are compared like any others.
 
 mod controls;
 mod edits;
+mod look_ahead;
 mod present;
 mod timing;
 
@@ -29,9 +30,6 @@ use std::rc::Rc;
 
 /// The simulated time by which a live run is extended in one step. The run is summarised once per step.
 const RUN_EXTENSION_INCREMENT: Span = Span::ms(20);
-/// The extra time that tools and exports include after the latest time played, so that they see the effect of the
-/// last action.
-const EXPORT_EXTRA_TIME: Span = Span::ms(2_000);
 /// How far ahead the **Step** button searches for the next event.
 const STEP_LOOKAHEAD_MAX: Span = Span::ms(5_000);
 /// The minimum wall-clock time for which a status is displayed at normal speed, in ms. Playback waits if the status
@@ -49,8 +47,8 @@ pub(super) struct LiveState {
     pub(super) played_until: Time,
     /// A copy of the scenario with a fixed duration, for tools and exports.
     pub(super) export_scenario: Rc<Scenario>,
-    /// During a what-if edit, the scenario before the edit. Both runs then end at `played_until`, so that they can
-    /// be compared.
+    /// During a what-if edit, the scenario before the edit. Both runs then have its duration, so that they can
+    /// be compared, and `played_until` stays at the time of the edit.
     pub(super) scenario_before_edit: Option<Rc<Scenario>>,
     /// Whether the run is stopped for a menu, a dialog or a before-and-after comparison, and not because the user
     /// has paused it.
@@ -88,38 +86,39 @@ impl LiveState {
     /// Prepares to recompute `scenario` with the playhead at `at`. Returns the scenario to simulate.
     pub(super) fn prepare_recompute(&mut self, scenario: &Scenario, at: Time) -> Rc<Scenario> {
         self.status_tracker.invalidate();
-        if self.scenario_before_edit.is_none() {
-            self.played_until = self.played_until.max(at);
+        let end = self.end_of_look_ahead(scenario);
+        match &mut self.scenario_before_edit {
+            None => self.played_until = self.played_until.max(at),
+            // The comparison never gets shorter, so that the axes hold still while a value is adjusted.
+            Some(before) if before.duration < end => {
+                *before = Rc::new(Scenario { duration: end, ..Scenario::clone(before) })
+            }
+            Some(_) => {}
         }
         self.update_export_scenario(scenario);
-        if self.scenario_before_edit.is_some() {
-            self.scenario_for_comparison(scenario)
-        } else {
-            Rc::new(self.with_played_duration(scenario))
-        }
+        Rc::new(self.with_played_duration(scenario))
     }
 
     fn update_export_scenario(&mut self, scenario: &Scenario) {
-        let duration = Span((self.played_until + EXPORT_EXTRA_TIME).0).min(DURATION_MAX);
-        self.export_scenario = Rc::new(Scenario { duration, ..scenario.clone() });
+        self.export_scenario = Rc::new(self.with_look_ahead(scenario));
     }
 
+    /// Returns `scenario` with the duration of the displayed runs.
     pub(super) fn with_played_duration(&self, scenario: &Scenario) -> Scenario {
         Scenario { duration: self.duration(), ..scenario.clone() }
     }
 
-    /// Returns `scenario` prepared for a what-if comparison. Faults that end after the played time become
-    /// permanent, so that the result does not depend on future repairs.
-    fn scenario_for_comparison(&self, scenario: &Scenario) -> Rc<Scenario> {
-        let mut compared = self.with_played_duration(scenario);
-        for fault in compared.fault_lists_mut().flatten() {
-            fault.until.take_if(|until| *until > self.played_until);
-        }
-        Rc::new(compared)
+    fn with_look_ahead(&self, scenario: &Scenario) -> Scenario {
+        Scenario { duration: self.end_of_look_ahead(scenario), ..scenario.clone() }
+    }
+
+    fn end_of_look_ahead(&self, scenario: &Scenario) -> Span {
+        Span((self.played_until + scenario.look_ahead()).0).min(DURATION_MAX).max(self.duration())
     }
 
     fn duration(&self) -> Span {
-        Span(self.played_until.0).max(DURATION_MIN)
+        let played = Span(self.played_until.0).max(DURATION_MIN);
+        self.scenario_before_edit.as_ref().map_or(played, |before| before.duration)
     }
 }
 
@@ -143,7 +142,8 @@ impl Session {
     /// The last moment to which the user can move the playhead.
     #[must_use]
     pub fn seekable_end(&self) -> Time {
-        self.live.as_ref().map_or(Time(self.scenario.duration.0), |live| live.played_until)
+        let played = self.live.as_ref().map_or(Time(self.scenario.duration.0), |live| live.played_until);
+        self.look_ahead().map_or(played, |ahead| ahead.end)
     }
 
     /// Returns the playhead position that a page reload restores. An unedited live run returns to where it was opened.
@@ -230,7 +230,12 @@ impl Session {
             .for_each(|(displayed, own)| displayed.scenario = own);
     }
 
-    /// Extends the live runs past `at`, if possible. Moving past the end of the compared runs ends a what-if.
+    /// Ends a what-if, so that the live runs continue from the playhead.
+    pub(super) fn end_what_if(&mut self) {
+        self.extend_runs_past(self.live.as_ref().map_or(Time(0), |live| live.played_until));
+    }
+
+    /// Extends the live runs past `at`, if possible. Moving past the time played ends a what-if.
     pub(super) fn extend_runs_past(&mut self, at: Time) {
         let Some(live) = &mut self.live else { return };
         if live.scenario_before_edit.take_if(|_| at >= live.played_until).is_some() {

@@ -143,7 +143,7 @@ impl Session {
     pub(in crate::session) fn step_live(&mut self, is_forward: bool) {
         self.set_playing(false);
         self.selection = Selection::Nothing;
-        self.extend_runs_past(self.seekable_end());
+        self.end_what_if();
         self.compute_to_completion();
         match if is_forward { Some(self.next_step()) } else { self.previous_step() } {
             // Seeking to the current event would not rewind the time that has passed since then.
