@@ -35,7 +35,8 @@ test("both ends of a range are typed in one go, even if the first passes the sec
   await open(page);
   const [shortest, longest] = [field(page, "Election timeout: minimum"), field(page, "Election timeout: maximum")];
   await shortest.click();
-  await page.keyboard.type("1s\t");
+  await page.keyboard.type("1s");
+  await page.keyboard.press("Tab");
   await expect(longest).toHaveValue("1 s");
   await page.keyboard.type("2 s\n");
   await expect(shortest).toHaveValue("1 s");
