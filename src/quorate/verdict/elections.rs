@@ -64,7 +64,7 @@ struct Tenure {
     epoch: u32,
     from: u32,
     until: Option<u32>,
-    /// The first event in which a node of the shard entered a later epoch.
+    /// The first event in which a node of the shard stood as a candidate in a later epoch.
     challenged: Option<u32>,
 }
 
@@ -100,8 +100,9 @@ impl Elections {
         let Some((_, latest)) = self.shards.iter_mut().find(|(shard, _)| shard.contains(node)) else {
             return;
         };
-        if let (RecordDetail::Role { epoch, .. }, Some(tenure)) = (record.detail(), latest.as_mut())
+        if let (RecordDetail::Role { role, epoch, .. }, Some(tenure)) = (record.detail(), latest.as_mut())
             && epoch > tenure.epoch
+            && run.spec().roles.get(usize::from(role)).is_some_and(|role| role.rank == 1)
         {
             tenure.challenged.get_or_insert(event);
         }
