@@ -79,11 +79,11 @@ fn loss_is_written_as_a_number_unless_it_is_limited() {
     for (given, written) in [
         ("0.5", "0.5"),
         (r#"{"rate": 0.5}"#, "0.5"),
-        (r#"{"to": ["S2"], "rate": 0.5}"#, r#"{"to": ["S2"], "rate": 0.5}"#),
+        (r#"{"to": ["S2"], "rate": 0.5}"#, r#"{"to":["S2"],"rate":0.5}"#),
     ] {
         let document =
             format!(r#"{{"version": 1, "protocol": "raft", "faults": [{{"loss": {given}, "from": 0}}]}}"#);
         let json = to_json(&from_json(&document).expect("a scenario"));
-        assert!(json.contains(&format!(r#""loss": {written}"#)), "{json}");
+        assert!(json.contains(&format!(r#""loss":{written},"#)), "{json}");
     }
 }
