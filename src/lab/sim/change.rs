@@ -51,6 +51,19 @@ impl SettingsChange {
         settings
     }
 
+    /// Returns `settings` with the longest value that each duration has before or after any of `changes`.
+    #[must_use]
+    pub fn longest_settings(changes: &[Self], settings: &Settings) -> Settings {
+        let mut longest = settings.clone();
+        let most = |value: SettingValue| value.durations().map(|range| range.most);
+        for (id, value) in changes.iter().flat_map(|change| &change.values) {
+            if most(*value) > longest.get(id).and_then(most) {
+                longest.set(id, *value);
+            }
+        }
+        longest
+    }
+
     /// Returns the priorities at `at`, if one of `changes`, sorted by time, has replaced the initial ones by then.
     #[must_use]
     pub fn priorities_at(changes: &[Self], at: Time) -> Option<&[u16]> {

@@ -6,9 +6,7 @@ use super::clock::Clock;
 use super::delay::Delay;
 use super::fault::{Fault, FaultKind, Shutdown};
 use super::manual_action::ManualAction;
-use crate::model::{
-    InitialNode, Lie, NodeId, NodeSet, SettingValue, Settings, Setup, Span, Term, Time, Topology,
-};
+use crate::model::{InitialNode, Lie, NodeId, NodeSet, Settings, Setup, Span, Term, Time, Topology};
 use crate::quorum::Rule;
 
 /// The number of sequential messages between nodes that answering a request, or meeting another liveness goal, may
@@ -185,19 +183,6 @@ impl Plan {
     #[must_use]
     pub fn changes_timing(&self) -> bool {
         self.settings_changes.iter().any(|change| !change.values.is_empty())
-    }
-
-    /// Returns `settings` with the longest value that each duration has during the run.
-    #[must_use]
-    pub fn longest_settings(&self, settings: &Settings) -> Settings {
-        let (mut longest, most) =
-            (settings.clone(), |value: SettingValue| value.durations().map(|range| range.most));
-        for (id, value) in self.settings_changes.iter().flat_map(|change| &change.values) {
-            if most(*value) > longest.get(id).and_then(most) {
-                longest.set(id, *value);
-            }
-        }
-        longest
     }
 
     /// Returns a node's election priority at a time.

@@ -118,19 +118,20 @@ pub(crate) fn TimeInput(props: &TimeInputProps) -> Html {
     }
 }
 
-/// Renders a field for each end of a range. An end that passes the other one takes it along.
+/// Renders a field for each end of a range. An end that passes the other one takes it along in proportion.
 pub(crate) fn render_time_range(
     label: &str,
     lang: Lang,
     range: SpanRange,
     (least, most): (Span, Span),
+    steppers: bool,
     on_change: &Callback<SpanRange>,
 ) -> Html {
     let field = |name, value: Span, on_change: Callback<Span>| {
-        html! { <TimeInput label={localize(name, lang, &[("what", label)])} {lang} {value} {least} {most} {on_change} /> }
+        html! { <TimeInput label={localize(name, lang, &[("what", label)])} {lang} {value} {least} {most} {steppers} {on_change} /> }
     };
-    let set_least = on_change.reform(move |least| SpanRange { least, most: range.most.max(least) });
-    let set_most = on_change.reform(move |most| SpanRange { least: range.least.min(most), most });
+    let set_least = on_change.reform(move |to| range.with_least(to, most));
+    let set_most = on_change.reform(move |to| range.with_most(to, least));
     html! {
         <span class="time-range">{ field(words::SHORTEST, range.least, set_least) }{ "–" }{ field(words::LONGEST, range.most, set_most) }</span>
     }

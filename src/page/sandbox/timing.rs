@@ -1,9 +1,9 @@
 //! The protocol's timeouts beside the votes, and the menu of real systems. This module is loaded lazily.
 
-use crate::controls::{GestureIdTracker, Picker, TimeInput};
+use crate::controls::{GestureIdTracker, Picker, TimeInput, render_time_range};
 use crate::host::{Host, PanelProps};
 use quorate::catalogue::Entry;
-use quorate::model::{Lang, Setting, SettingKind, SettingValue, Settings, Span, SpanRange, said};
+use quorate::model::{Lang, Setting, SettingKind, SettingValue, Settings, SpanRange, said};
 use quorate::session::{Command, Edit, TimingEdit};
 use std::rc::Rc;
 use yew::prelude::*;
@@ -65,18 +65,10 @@ fn render_row(
             Some(gestures.current_id()),
         ));
     });
-    let field = |label: String, value: Span, on_change: Callback<Span>| {
-        html! { <TimeInput {label} {lang} value={Some(value)} {least} {most} {on_change} steppers=true /> }
-    };
-    let fields = match setting.kind {
-        SettingKind::Range { .. } => html! {
-            <>
-                { field(said!(lang, "{name}, shortest", name), now.least, set.reform(move |to| SettingValue::Range(now.with_least(to, most)))) }
-                <span aria-hidden="true">{ "–" }</span>
-                { field(said!(lang, "{name}, longest", name), now.most, set.reform(move |to| SettingValue::Range(now.with_most(to, least)))) }
-            </>
-        },
-        _ => field(name.to_owned(), now.least, set.reform(SettingValue::Span)),
+    let fields = if matches!(setting.kind, SettingKind::Range { .. }) {
+        render_time_range(name, lang, now, (least, most), true, &set.reform(SettingValue::Range))
+    } else {
+        html! { <TimeInput label={name} {lang} value={now.least} {least} {most} steppers=true on_change={set.reform(SettingValue::Span)} /> }
     };
     Some(
         html! { <div key={setting.id} title={setting.help.get(lang)}><span aria-hidden="true">{ name }</span>{ fields }</div> },

@@ -225,7 +225,7 @@ fn duration_range_row(
     super::render_setting_row(
         what.get(lang),
         "",
-        render_time_range(&label, lang, range, (least, DURATION_MAX), &on_change),
+        render_time_range(&label, lang, range, (least, DURATION_MAX), false, &on_change),
     )
 }
 

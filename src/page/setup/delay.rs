@@ -80,7 +80,7 @@ fn render_parameters(props: &DelayEditorProps) -> Html {
             let range = SpanRange { least: Span(*least), most: Span(*most) };
             let on_change = on_change
                 .reform(|to: SpanRange| (Delay::Uniform { least: to.least.0, most: to.most.0 }, None));
-            let fields = render_time_range(label, lang, range, (Span(0), DELAY_MAX), &on_change);
+            let fields = render_time_range(label, lang, range, (Span(0), DELAY_MAX), false, &on_change);
             html! { <div>{ render_setting_row(words::BETWEEN.get(lang), "", fields) }</div> }
         }
         Delay::Normal { mean, deviation } => html! {

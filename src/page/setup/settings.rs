@@ -62,7 +62,7 @@ pub(super) fn render_control(props: &SetupSectionProps, setting: &'static Settin
             let on_change = Callback::from(move |range| {
                 host.perform(SetupEdit::Setting(setting.id, SettingValue::Range(range)))
             });
-            render_setting_row(name, "", render_time_range(name, lang, now, (least, most), &on_change))
+            render_setting_row(name, "", render_time_range(name, lang, now, (least, most), false, &on_change))
         }
         (SettingKind::Number { least, most, .. }, SettingValue::Number(now)) => {
             let text = now.to_string();

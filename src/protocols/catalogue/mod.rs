@@ -382,7 +382,7 @@ fn start_run<P: Protocol>(
     let setup = Setup::new(&rule, &plan.topology, settings);
     let (config, later) = build_configs::<P>(&setup, &plan);
     // A timer that was set before a change keeps its deadline.
-    let longest = plan.longest_settings(settings);
+    let longest = SettingsChange::longest_settings(&plan.settings_changes, settings);
     let mut goals = (entry.goals)(&Setup { settings: &longest, ..setup });
     if let Some(extend) = entry.extend_deadlines_for_clocks {
         extend(&mut goals, &plan, settings, end);

@@ -2,12 +2,10 @@
 
 use super::{DURATION_MAX, Scenario};
 use crate::catalogue::{self, Entry, Problem};
-use crate::model::{
-    Lang, Latency, NodeId, NodeSet, Setting, SettingValue, Site, Span, SpanRange, Text, Time, Topology,
-};
+use crate::model::{Lang, Latency, NodeId, NodeSet, Setting, Site, Span, SpanRange, Text, Time, Topology};
 use crate::sim::{
-    ClientPlan, Delay, Fault, FaultKind, ManualAction, Pace, PlannedReconfiguration, SimulatedRun,
-    WorkloadKind,
+    ClientPlan, Delay, Fault, FaultKind, ManualAction, Pace, PlannedReconfiguration, SettingsChange,
+    SimulatedRun, WorkloadKind,
 };
 
 /// The suffix that turns a protocol's ID into the name of its sandbox.
@@ -243,15 +241,12 @@ impl Scenario {
 
     /// Returns how far past the playhead a live run must be simulated before it is judged: several times its longest timeout.
     pub(crate) fn look_ahead(&self) -> Span {
-        let failover = self.entry.failover_duration.map(|duration| duration(&self.settings));
-        let timeout = |setting: &Setting| match self.settings.get(setting.id)? {
+        let settings = SettingsChange::longest_settings(&self.settings_changes, &self.settings);
+        let failover = self.entry.failover_duration.map(|duration| duration(&settings));
+        let timeout = |setting: &Setting| {
             // A real system also has defaults of minutes that play no part in a failover.
-            value if failover.is_some() && value == setting.kind.default_value() => None,
-            SettingValue::Span(most) | SettingValue::Range(SpanRange { most, .. }) => Some(most),
-            SettingValue::Switch(_)
-            | SettingValue::Number(_)
-            | SettingValue::Choice(_)
-            | SettingValue::Links(_) => None,
+            let is_relevant = |value: &_| failover.is_none() || *value != setting.kind.default_value();
+            Some(settings.get(setting.id).filter(is_relevant)?.durations()?.most)
         };
         let longest = self.spec().settings.iter().filter_map(timeout).chain(failover).max();
         Span(LOOK_AHEAD_TIMEOUTS * longest.unwrap_or_default().0).max(LOOK_AHEAD_MIN)

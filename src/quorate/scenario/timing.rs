@@ -22,10 +22,15 @@ impl Scenario {
         let differs = self.settings.get(id) != Some(value);
         self.settings.set(id, value);
         if differs {
-            self.settings_changes.iter_mut().for_each(|change| change.values.retain(|(own, _)| *own != id));
-            self.settings_changes.retain(|change| !change.is_empty());
+            self.remove_changes_of(id);
         }
         differs
+    }
+
+    /// Removes every change of a setting during the run.
+    pub(crate) fn remove_changes_of(&mut self, id: &str) {
+        self.settings_changes.iter_mut().for_each(|change| change.values.retain(|(own, _)| *own != id));
+        self.settings_changes.retain(|change| !change.is_empty());
     }
 
     /// Returns the longest value of the protocol's main timeout with which a timer may be running at `at`.

@@ -210,7 +210,7 @@ fn random_changes_of_timing_keep_every_guarantee_unless_the_panel_says_otherwise
     for base in bases {
         let specs = base.entry.property_specs().into_iter().filter(|(kind, _)| *kind == PropertyKind::Always);
         let safety = Vec::from_iter(specs.map(|(_, property)| property.id));
-        for seed in 0..std::env::var("QUORATE_SEEDS").map_or(20, |count| count.parse().unwrap()) {
+        for seed in 0..40 {
             let scenario = with_random_timing(&base, seed);
             let run = crate::support::runs::finished(&scenario);
             let violated =

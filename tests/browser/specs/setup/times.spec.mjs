@@ -37,10 +37,10 @@ test("both ends of a range are typed in one go, even if the first passes the sec
   await shortest.click();
   await page.keyboard.type("1s");
   await page.keyboard.press("Tab");
-  await expect(longest).toHaveValue("1 s");
-  await page.keyboard.type("2 s\n");
-  await expect(shortest).toHaveValue("1 s");
   await expect(longest).toHaveValue("2 s");
+  await page.keyboard.type("3 s\n");
+  await expect(shortest).toHaveValue("1 s");
+  await expect(longest).toHaveValue("3 s");
 });
 
 test("typing survives playback, and a slow heartbeat is judged by its future", async ({ page }) => {

@@ -280,8 +280,8 @@ test("a typed heartbeat acts from now on, is explained, and can be shared and un
   await addressWith(page, ({ changes }) => changes?.[0].settings.heartbeat === 1650);
   await press(page, "Undo");
   await expect(timeField(page, "Heartbeat")).toHaveValue("50 ms");
-  await typeTime(page, "Election timeout, shortest", "400");
-  await expect(timeField(page, "Election timeout, longest")).toHaveValue("800 ms");
+  await typeTime(page, "Election timeout: minimum", "400");
+  await expect(timeField(page, "Election timeout: maximum")).toHaveValue("800 ms");
   await timeField(page, "Heartbeat").press("ArrowUp");
   await expect(timeField(page, "Heartbeat")).toHaveValue("60 ms");
 });
@@ -293,7 +293,7 @@ test("with etcd's timing, a site fails, and the preferred site takes the lead ba
   await hurry(page);
   await expect(status(page)).toContainText("every write waits for", { ignoreCase: true });
   await picker(page, "Timing of real systems").selectOption({ label: "Like etcd" });
-  await expect(timeField(page, "Election timeout, shortest")).toHaveValue("1 s");
+  await expect(timeField(page, "Election timeout: minimum")).toHaveValue("1 s");
   await choose(page, site("East"), "Prefer as leader");
   await expectPlaying(page, { stops: await page.evaluate(() => window.stops), forMs: 400 });
   await choose(page, site("East"), "Crash");
