@@ -149,7 +149,7 @@ fn smoke_a_link_keeps_every_field() {
 
 #[test]
 fn another_protocol_gets_all_but_what_is_said_and_what_is_the_first_ones_own() {
-    let own = ["entry", "settings", "timers_by_hand", "as_written", "cluster", "beside"];
+    let own = ["entry", "settings", "settings_changes", "timers_by_hand", "as_written", "cluster", "beside"];
     let other = find("multi-paxos").expect("a protocol");
     for Sample { field, without, with } in samples() {
         let mut kept = differing(&without, &with);

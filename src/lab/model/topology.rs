@@ -94,7 +94,8 @@ impl Topology {
     }
 
     /// A node's priority if `priorities` replace those of the topology.
-    pub(crate) fn priority_among(&self, priorities: &[u16], node: NodeId) -> u16 {
+    #[must_use]
+    pub fn priority_among(&self, priorities: &[u16], node: NodeId) -> u16 {
         let own = priorities.get(node.index()).copied().unwrap_or(DEFAULT_PRIORITY);
         if self.arbiters.contains(node) { 0 } else { own }
     }

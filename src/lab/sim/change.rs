@@ -51,6 +51,11 @@ impl SettingsChange {
         settings
     }
 
+    /// Returns `settings`, and then the settings after each of `changes`.
+    pub fn successive_settings(changes: &[Self], settings: &Settings) -> impl Iterator<Item = Settings> {
+        (0..=changes.len()).map(|count| Self::settings_at(&changes[..count], settings, Time(u64::MAX)))
+    }
+
     /// Returns `settings` with the longest value that each duration has before or after any of `changes`.
     #[must_use]
     pub fn longest_settings(changes: &[Self], settings: &Settings) -> Settings {

@@ -26,7 +26,7 @@ pub(crate) fn describe_cause(host: &Host, lang: Lang) -> String {
         "" if changed.comparison.is_same() => suggest_different_outcome(host, lang).unwrap_or_default(),
         sentence => sentence.to_owned(),
     };
-    match host.read(|session| session.focused().scenario().describe_any_slow_heartbeat()) {
+    match changed.edited.describe_final_slow_heartbeat(Some(&changed.original)) {
         Some(heartbeat) => [heartbeat.get(lang), &cause].join(lang.marks().space).trim_end().to_owned(),
         None => cause,
     }

@@ -31,7 +31,7 @@ pub(super) fn RuleChangesSection(props: &SetupSectionProps) -> Html {
     let full = count >= CHANGES_MAX;
     let change = |place| html! { <RuleChangeForm key={place} part={props.clone()} {place} {reconfigures} /> };
     let settings_change = |(place, change): (usize, &quorate::sim::SettingsChange)| {
-        let text = describe_settings_change(change, scenario.spec(), lang);
+        let text = host.read(|session| describe_settings_change(session.run(), place, lang));
         html! {
             <fieldset key={place} class="change">
                 <legend>{ words::format_time(change.at) }</legend>

@@ -66,7 +66,9 @@ pub(super) fn render_node_config(host: &Host, node: NodeId, lang: Lang) -> Optio
         })
     };
     let priority = support.filter(|support| support.priorities && !is_arbiter).map(|_| {
-        let value = Some(f64::from(scenario.topology().priority(node)));
+        let value = Some(f64::from(
+            host.read(|session| session.run().plan().priority_at(node, session.playhead_target())),
+        ));
         let on_change =
             send.reform(move |to: Option<f64>| TopologyEdit::Priority(node, to.unwrap_or(1.0) as u16));
         let label = localize(words::PRIORITY_OF, lang, &[("node", &host.node_name(node))]);

@@ -102,9 +102,12 @@ fn ActionMarkers(props: &ActionMarkersProps) -> Html {
     let is_pinned = |at: Time| line.is_some() && is_listed(at);
     let weights = scenario.changes.iter().filter(|change| is_pinned(change.at));
     let weights = weights.map(|change| (change.at, describe_change(&scenario, change, *lang)));
-    let settings = scenario.settings_changes.iter().filter(|change| is_pinned(change.at));
-    let settings = settings.map(|change| {
-        (change.at, host.apply_names(&describe_settings_change(change, scenario.spec(), *lang)))
+    let settings = scenario.settings_changes.iter().enumerate().filter(|(_, change)| is_pinned(change.at));
+    let settings = settings.map(|(index, change)| {
+        (
+            change.at,
+            host.apply_names(&host.read(|session| describe_settings_change(session.run(), index, *lang))),
+        )
     });
     let changes = Vec::from_iter(weights.chain(settings));
     let times = shown.iter().map(|(.., at, _)| *at).chain(changes.iter().map(|(at, _)| *at));

@@ -297,7 +297,11 @@ impl Entry {
         let is_changed = relied_on.any(|(own, setting)| *own == property && plan.changes_setting(setting));
         let changed =
             is_changed.then_some(text!("it relies on a lease or a timeout that changes during the run"));
-        changed.or_else(|| self.conditions?(property, plan, settings))
+        changed.or_else(|| {
+            let unmet = self.conditions?;
+            SettingsChange::successive_settings(&plan.settings_changes, settings)
+                .find_map(|own| unmet(property, plan, &own))
+        })
     }
 
     /// Returns whether the protocol guarantees a property in this run, either unconditionally or because its

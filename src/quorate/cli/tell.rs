@@ -69,7 +69,9 @@ fn print_answer(
             now = now.summary
         ));
     }
-    lines.extend(edited.describe_any_slow_heartbeat().map(|text| text.get(lang).to_owned()));
+    lines.extend(
+        edited.describe_final_slow_heartbeat(Some(&changed.original)).map(|text| text.get(lang).to_owned()),
+    );
     lines.extend(changed.comparison.trade_off(lang).map(|cost| cost.label + &cost.text));
     for line in lines.iter().filter(|line| !line.is_empty()) {
         writeln!(out, "{}", names.apply(line))?;
@@ -100,7 +102,7 @@ fn print_narration(
         }
     }
     print_outages(scenario, &*run, lang, out)?;
-    if let Some(text) = scenario.describe_any_slow_heartbeat() {
+    if let Some(text) = scenario.describe_final_slow_heartbeat(None) {
         writeln!(out, "\n{}", text.get(lang))?;
     }
     if cut_short {

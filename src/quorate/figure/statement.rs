@@ -183,7 +183,7 @@ impl StatementBuilder<'_> {
         let configuration = &self.summary.configuration;
         let (crashes, _) = configuration
             .crash_tolerance_and_min_quorum_size()
-            .filter(|_| self.scenario.changes.is_empty())?;
+            .filter(|_| self.scenario.changes.is_empty() && !self.scenario.changes_priorities())?;
         if crashes > 0 && !self.can_any_quorum_serve_writes(crashes) {
             let sentence = words!(
                 "{quorum}, but writes also depend on specific nodes",

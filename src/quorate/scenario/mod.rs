@@ -356,12 +356,11 @@ impl Scenario {
     /// note and not one of the [warnings](Self::warnings).
     #[must_use]
     pub fn settings_warning(&self) -> Option<Witness> {
-        let changes = self.settings_changes.iter().map(|change| change.at);
-        [Time(0)].into_iter().chain(changes).find_map(|at| self.settings_warning_at(at))
+        self.successive_settings().find_map(|settings| self.warning_about(&settings))
     }
 
-    pub(crate) fn settings_warning_at(&self, at: Time) -> Option<Witness> {
-        self.entry.setup_warning?(&Setup::new(&self.rule(), &self.topology(), &self.settings_at(at)))
+    pub(crate) fn warning_about(&self, settings: &Settings) -> Option<Witness> {
+        self.entry.setup_warning?(&Setup::new(&self.rule(), &self.topology(), settings))
     }
 
     /// The quorum rules of the run: a single one for all nodes, or one per group, in which nodes outside the

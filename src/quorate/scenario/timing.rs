@@ -12,6 +12,15 @@ impl Scenario {
         SettingsChange::settings_at(&self.settings_changes, &self.settings, at)
     }
 
+    pub(super) fn successive_settings(&self) -> impl Iterator<Item = Settings> {
+        SettingsChange::successive_settings(&self.settings_changes, &self.settings)
+    }
+
+    /// Returns whether the priorities change during the run.
+    pub(crate) fn changes_priorities(&self) -> bool {
+        self.settings_changes.iter().any(|change| change.priorities.is_some())
+    }
+
     /// Returns the priorities that are in force at a time. Nodes beyond the end of the list have the default.
     pub(crate) fn priorities_at(&self, at: Time) -> &[u16] {
         SettingsChange::priorities_at(&self.settings_changes, at).unwrap_or(&self.priorities)
@@ -53,7 +62,9 @@ impl Scenario {
 
     /// Says that heartbeats are too rare to keep the timeout from expiring, if that is so at `at`.
     pub(crate) fn describe_slow_heartbeat(&self, at: Time) -> Option<LocalizedText> {
-        let ids = Some(self.entry.timing).filter(|timing| timing.has_heartbeat && !self.timers_by_hand)?.main;
+        let ids = Some(self.entry.timing)
+            .filter(|timing| timing.has_heartbeat && !self.timers_by_hand && self.weights.len() > 1)?
+            .main;
         let settings = self.settings_at(at);
         let [timeout, heartbeat] = [0, 1].map(|index| settings.get(ids.get(index)?)?.durations());
         let (timeout, heartbeat) =
@@ -67,12 +78,11 @@ impl Scenario {
         ))
     }
 
-    /// Says that heartbeats are too rare, if they are at any time of the run.
+    /// Says that heartbeats are too rare at the end of the run, unless they are just as rare in `original`.
     #[must_use]
-    pub fn describe_any_slow_heartbeat(&self) -> Option<LocalizedText> {
-        let changes =
-            self.settings_changes.iter().map(|change| change.at).filter(|at| at.0 < self.duration.0);
-        [Time(0)].into_iter().chain(changes).find_map(|at| self.describe_slow_heartbeat(at))
+    pub fn describe_final_slow_heartbeat(&self, original: Option<&Self>) -> Option<LocalizedText> {
+        let at_end = |scenario: &Self| scenario.describe_slow_heartbeat(Time(scenario.duration.0));
+        at_end(self).filter(|text| original.and_then(at_end).as_ref() != Some(text))
     }
 
     /// Names a safety property that would be guaranteed if the timing did not change during the run, and says why it is not.
@@ -84,7 +94,7 @@ impl Scenario {
             *kind == PropertyKind::Always && promises(property.id, &steady) && !promises(property.id, &plan)
         })?;
         Some(words!(
-            "“{name}” relies on a lease or a timeout, so it is not guaranteed after a change of timing.",
+            "“{name}” relies on a lease or a timeout, so it is not guaranteed after this change of timing.",
             name = lost.name
         ))
     }

@@ -43,7 +43,9 @@ impl Scenario {
         let warn = self.entry.details()?.stall_warning?;
         let mut stalls = self.faults.iter().filter(|fault| matches!(fault.kind, FaultKind::DiskStall { .. }));
         let difference =
-            LocalizedText::from(stalls.find_map(|stall| warn(&self.plan(), &self.settings, stall))?);
+            LocalizedText::from(stalls.find_map(|stall| {
+                self.successive_settings().find_map(|own| warn(&self.plan(), &own, stall))
+            })?);
         Some(words!("`faults` has a disk stall that Quorate cannot model exactly. {difference}", difference))
     }
 

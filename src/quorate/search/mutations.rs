@@ -174,7 +174,7 @@ pub(super) fn without_node(best: &Scenario, index: usize) -> Option<Scenario> {
     // The last nodes are removed first, so that the others keep their names.
     let removed = NodeId::at(nodes.checked_sub(1 + index)?);
     // An explicit quorum system is only valid for its full set of nodes.
-    if nodes <= 3 || best.quorums.is_some() || best.has_topology() {
+    if nodes <= 3 || best.quorums.is_some() || best.has_topology() || best.changes_priorities() {
         return None;
     }
     let mut scenario = best.clone();

@@ -170,9 +170,13 @@ impl CandidateCursor {
     }
 }
 
-/// Counts the faults, manual actions, weight changes and lies.
+/// Counts the faults, manual actions, changes and lies.
 fn removable_event_count(scenario: &Scenario) -> usize {
-    scenario.faults.len() + scenario.manual_actions.len() + scenario.changes.len() + scenario.lies.len()
+    scenario.faults.len()
+        + scenario.manual_actions.len()
+        + scenario.changes.len()
+        + scenario.settings_changes.len()
+        + scenario.lies.len()
 }
 
 /// Removing pairs is only tried if there are at most this many removable events.
@@ -188,7 +192,7 @@ fn without_event_pair(best: &Scenario, index: usize) -> Option<Scenario> {
     Some(if one < other { without_events(best, &[one, other]) } else { best.clone() })
 }
 
-/// Returns the scenario without the events at the given indices. Faults, manual actions, weight changes and lies
+/// Returns the scenario without the events at the given indices. Faults, manual actions, changes and lies
 /// are indexed together in time order.
 fn without_events(best: &Scenario, removed: &[usize]) -> Scenario {
     let mut order: Vec<(Time, usize)> = Vec::with_capacity(removable_event_count(best));
@@ -196,9 +200,13 @@ fn without_events(best: &Scenario, removed: &[usize]) -> Scenario {
     let faults = best.faults.len();
     let actions = best.manual_actions.iter().enumerate();
     order.extend(actions.map(|(index, action)| (action.at().unwrap_or(Time(0)), faults + index)));
-    let changes = best.changes.iter().enumerate();
+    let changes = best
+        .changes
+        .iter()
+        .map(|change| change.at)
+        .chain(best.settings_changes.iter().map(|change| change.at));
     let actions = best.manual_actions.len();
-    order.extend(changes.map(|(index, change)| (change.at, faults + actions + index)));
+    order.extend(changes.enumerate().map(|(index, at)| (at, faults + actions + index)));
     order.extend((order.len()..removable_event_count(best)).map(|lie| (Time(0), lie)));
     order.sort_unstable();
     let mut removed: Vec<usize> =
@@ -213,6 +221,7 @@ fn without_events(best: &Scenario, removed: &[usize]) -> Scenario {
     scenario.faults.retain(|_| stays());
     scenario.manual_actions.retain(|_| stays());
     scenario.changes.retain(|_| stays());
+    scenario.settings_changes.retain(|_| stays());
     scenario.lies.retain(|_| stays());
     scenario
 }

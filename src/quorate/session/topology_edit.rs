@@ -163,9 +163,10 @@ impl TopologyEdit {
             Self::Arbiter(node, true) => after.arbiters = after.arbiters.or(NodeSet::only(*node)),
             Self::Arbiter(node, false) => after.arbiters = after.arbiters.minus(NodeSet::only(*node)),
             Self::Priority(node, priority) => {
+                // This edit is for the whole run, so the other nodes have their last priorities from the start.
+                after.priorities = before.priorities_at(crate::model::Time(u64::MAX)).to_vec();
                 after.priorities.resize(after.weights.len().max(node.index() + 1), DEFAULT_PRIORITY);
                 after.priorities[node.index()] = PRIORITY_MAX.min(*priority);
-                // This edit is for the whole run.
                 after.settings_changes.iter_mut().for_each(|change| change.priorities = None);
                 after.settings_changes.retain(|change| !change.is_empty());
             }

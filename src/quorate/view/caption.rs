@@ -394,7 +394,7 @@ pub fn record_caption(record: &Record, run: &dyn SimulatedRun, lang: Lang) -> Ca
         | RecordDetail::Resume
         | RecordDetail::Fault { .. } => fault::announce(record, run, lang).unwrap_or_default(),
         RecordDetail::Change { which, kind: ChangeKind::Settings } => {
-            let change = describe_settings_change(&run.plan().settings_changes[which], run.spec(), lang);
+            let change = describe_settings_change(run, which, lang);
             said!(lang, "An operator changes every node’s configuration: {change}.", change)
         }
         RecordDetail::Change { which, kind } => {

@@ -1,34 +1,33 @@
 //! The words for timing settings and their changes.
 
-use crate::model::{DEFAULT_PRIORITY, Lang, NodeId, Span, SpanRange, Spec, said};
-use crate::sim::SettingsChange;
+use crate::model::{Lang, NodeId, Span, SpanRange, said};
+use crate::sim::{SettingsChange, SimulatedRun};
 
 /// Formats a duration or a range exactly, such as "150 to 300 ms" or "1.65 s".
 pub(crate) fn durations(SpanRange { least, most }: SpanRange, lang: Lang) -> String {
-    let per_unit = if least < Span::ms(1_000) { 1e3 } else { 1e6 };
+    let (per_unit, unit) = if least < Span::ms(1_000) { (1e3, "ms") } else { (1e6, "s") };
     let [from, to] = [least, most].map(|span| span.0 as f64 / per_unit);
     let amount = if least == most { from.to_string() } else { said!(lang, "{from} to {to}", from, to) };
-    if per_unit == 1e3 {
-        said!(lang, "{ms} ms", ms = amount)
-    } else {
-        said!(lang, "{seconds} s", seconds = amount)
-    }
+    format!("{amount} {unit}")
 }
 
-/// Lists what a change sets, such as "Heartbeat 500 ms".
+/// Lists what the change with this index sets, such as "Heartbeat 500 ms".
 #[must_use]
-pub fn describe_settings_change(change: &SettingsChange, spec: &Spec, lang: Lang) -> String {
+pub fn describe_settings_change(run: &dyn SimulatedRun, index: usize, lang: Lang) -> String {
+    let plan = run.plan();
+    let Some(change) = plan.settings_changes.get(index) else { return String::new() };
     let values = change.values.iter().filter_map(|(id, value)| {
-        let name = spec.settings.iter().find(|setting| setting.id == *id)?.name.get(lang);
-        Some(format!("{name} {}", durations(value.durations()?, lang)))
+        let name = run.spec().settings.iter().find(|setting| setting.id == *id)?.name;
+        Some(said!(lang, "{name} {value}", name, value = durations(value.durations()?, lang)))
     });
-    let priorities =
-        change.priorities.iter().flatten().enumerate().filter(|(_, own)| **own != DEFAULT_PRIORITY);
-    let priorities = priorities.map(|(index, priority)| {
-        said!(lang, "priority {priority} for {node}", priority, node = NodeId::at(index))
+    let before = SettingsChange::priorities_at(&plan.settings_changes[..index], change.at)
+        .unwrap_or(&plan.topology.priorities);
+    let priorities = NodeId::all(plan.rule.nodes()).filter_map(|node| {
+        let [old, priority] =
+            [before, change.priorities.as_deref()?].map(|all| plan.topology.priority_among(all, node));
+        (old != priority).then(|| said!(lang, "priority {priority} for {node}", priority, node))
     });
-    let is_reset =
-        change.priorities.as_ref().is_some_and(|all| all.iter().all(|own| *own == DEFAULT_PRIORITY));
-    let parts = values.chain(priorities).chain(is_reset.then(|| said!(lang, "equal priorities")));
-    Vec::from_iter(parts).join(lang.marks().comma)
+    Some(Vec::from_iter(values.chain(priorities)).join(lang.marks().comma))
+        .filter(|text| !text.is_empty())
+        .unwrap_or_else(|| said!(lang, "the same priorities"))
 }

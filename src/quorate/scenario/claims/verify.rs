@@ -61,7 +61,8 @@ impl Scenario {
     fn describe_event_after_end(&self) -> Option<LocalizedText> {
         let end = Time(self.duration.0);
         let fault = self.faults.iter().position(|fault| fault.enabled && fault.from > end);
-        let change = self.plan().change_times().position(|at| at > end);
+        let change =
+            self.plan().change_times().find(|at| *at > end).and_then(|at| self.index_of_change_at(at));
         let claim = self.claims.iter().position(|claim| claim.from > end);
         let late = [("faults", fault), ("changes", change), ("claims", claim)];
         let (field, index) = late.into_iter().find_map(|(field, index)| Some((field, index?)))?;

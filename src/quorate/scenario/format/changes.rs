@@ -71,21 +71,47 @@ forms! {
                 _ => Err(place.error(words!("a list of at most {CHANGES_MAX} changes of weights and {CHANGES_MAX} other changes", CHANGES_MAX))),
             }
         };
-        write((rules, others), run) => {
-            let rules = rules.iter().enumerate().map(|(index, PlannedReconfiguration { at, rule, .. })| {
-                let (weights, thresholds) = (Some(rule.weights().to_vec()), rule.thresholds());
-                WrittenChange { at: *at, by: run.written_method(index), weights, thresholds, ..WrittenChange::default() }
-            });
-            let others = others.iter().cloned().map(|SettingsChange { at, values, priorities }| {
-                WrittenChange { at, settings: values, priorities, ..WrittenChange::default() }
-            });
-            Json::list(rules.chain(others).map(|change| ChangeForm.write(&change, run)))
-        };
+        write(_, run) => CHANGE_LIST_FORM.write(&run.written_changes(), run);
         schema(run) => CHANGE_LIST_FORM.schema(run);
     }
 }
 
 impl Scenario {
+    /// Returns the entries of `changes`. Changes of settings are merged by time into those of weights.
+    fn written_changes(&self) -> Vec<WrittenChange> {
+        let mut all = Vec::from_iter(self.changes.iter().enumerate().map(
+            |(index, PlannedReconfiguration { at, rule, .. })| {
+                let (weights, thresholds) = (Some(rule.weights().to_vec()), rule.thresholds());
+                WrittenChange {
+                    at: *at,
+                    by: self.written_method(index),
+                    weights,
+                    thresholds,
+                    ..WrittenChange::default()
+                }
+            },
+        ));
+        for SettingsChange { at, values, priorities } in self.settings_changes.iter().cloned() {
+            let index = all.iter().rposition(|entry| entry.at <= at).map_or(0, |last| last + 1);
+            match all[..index]
+                .last_mut()
+                .filter(|last| last.at == at && last.settings.is_empty() && last.priorities.is_none())
+            {
+                Some(last) => (last.settings, last.priorities) = (values, priorities),
+                None => all.insert(
+                    index,
+                    WrittenChange { at, settings: values, priorities, ..WrittenChange::default() },
+                ),
+            }
+        }
+        all
+    }
+
+    /// Returns the index in the file's `changes` of the first entry at a time.
+    pub(in crate::scenario) fn index_of_change_at(&self, at: Time) -> Option<usize> {
+        self.written_changes().iter().position(|entry| entry.at == at)
+    }
+
     pub(super) fn all_changes(&self) -> AllChanges {
         (self.changes.clone(), self.settings_changes.clone())
     }

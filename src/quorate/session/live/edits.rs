@@ -47,15 +47,29 @@ impl Session {
                 self.suspend(false);
                 return result;
             }
-            Sandbox::SetNodeCount(count) => self.open_sandbox(entry, count.min(NODES_MAX), regions),
+            Sandbox::SetNodeCount(count) => self.rearrange_sandbox(count.min(NODES_MAX), regions),
             Sandbox::SetRegions(has_regions) => {
                 let lang = has_regions.then_some(self.narrator.reader.lang);
-                self.open_sandbox(entry, nodes, lang)
+                self.rearrange_sandbox(nodes, lang)
             }
             Sandbox::StartAgain if self.is_plain_sandbox() => self.open_sandbox(entry, nodes, regions),
             Sandbox::StartAgain | Sandbox::RemoveActions => self.remove_actions(),
         }
         Ok(Applied::Restarted)
+    }
+
+    /// Opens the protocol's sandbox with other nodes or regions, and with the timing at the playhead.
+    fn rearrange_sandbox(&mut self, nodes: usize, regions: Option<Lang>) {
+        let (entry, settings) = (self.scenario.entry, self.settings_at_playhead());
+        let mut sandbox = Scenario::sandbox_with(entry, nodes, regions);
+        for (id, value) in
+            entry.live_settings().filter_map(|setting| Some((setting.id, settings.get(setting.id)?)))
+        {
+            if sandbox.set_setting(id, value) {
+                sandbox.id.clear();
+            }
+        }
+        self.open_scenario(self.with_own_annotations(sandbox), None, true);
     }
 
     fn open_sandbox(&mut self, entry: &'static Entry, nodes: usize, regions: Option<Lang>) {

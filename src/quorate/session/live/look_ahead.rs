@@ -40,14 +40,8 @@ impl Session {
     /// Returns `None` if the run is not live or the sweep is invalid.
     #[must_use]
     pub fn extend_sweep(&self, document: &str) -> Option<String> {
-        let (end, mut scenario) = (Time(self.live.as_ref()?.duration().0), from_json(document).ok()?);
-        let spec = *scenario.sweep.clone()?;
-        // A live change would override the values to be tried.
-        spec.vary
-            .keys()
-            .filter_map(|path| path.strip_prefix("settings."))
-            .for_each(|id| scenario.remove_changes_of(id));
-        let mut longest = scenario.look_ahead();
+        let (end, scenario) = (Time(self.live.as_ref()?.duration().0), from_json(document).ok()?);
+        let (spec, mut longest) = (scenario.sweep.as_deref()?, scenario.look_ahead());
         // One field at a time, because there may be very many combinations.
         for field in spec.vary.clone() {
             let one = SweepSpec {
