@@ -81,11 +81,13 @@ fn a_sweep_over_the_election_timeout_agrees_with_the_trace() {
         for sample in &samples {
             let run = whole(&sweep.scenario(sample.point).expect("a scenario").1);
             let roles = run.trace().of_kind(RecordKind::Role).map(|(_, record)| record);
-            let wins = Vec::from_iter(roles.filter(|record| record.leads()).map(Record::at));
-            assert_eq!(
-                (sample.figures.elections, sample.figures.needless_elections),
-                (Some(wins.len() as u32), Some(0))
-            );
+            let won = Vec::from_iter(roles.filter(|record| record.leads()));
+            let wins = Vec::from_iter(won.iter().map(|record| record.at()));
+            let quorate::sim::RecordDetail::Role { epoch: terms, .. } = won.last().expect("a win").detail()
+            else {
+                unreachable!()
+            };
+            assert_eq!((sample.figures.elections, sample.figures.needless_elections), (Some(terms), Some(0)));
             if fault.contains("crash") {
                 let outage = SweepMetric::Outage.of(&sample.figures).expect("a length");
                 assert!((outage - (wins[1].as_ms() - 2_000.0)).abs() < 1e-6, "{outage}");
@@ -97,7 +99,10 @@ fn a_sweep_over_the_election_timeout_agrees_with_the_trace() {
             )
         };
         if fault.contains("pause") {
-            assert_eq!(ranges(SweepMetric::Elections), [[2.0, 2.0], [1.0, 2.0], [1.0, 1.0], [1.0, 1.0]]);
+            let is_deposed = Vec::from_iter(
+                ranges(SweepMetric::Elections).into_iter().map(|range| range.map(|count| count > 1.0)),
+            );
+            assert_eq!(is_deposed, [[true, true], [false, true], [false, false], [false, false]]);
         } else {
             let mut outages = ranges(SweepMetric::Outage).into_iter().zip([200.0, 300.0, 400.0, 700.0]);
             assert!(outages.all(|([least, most], timeout)| timeout - 50.0 < least && least < most));

@@ -1,7 +1,7 @@
 //! Counts the elections of a run, and finds the timer that led to each.
 //!
-//! An *election* is counted when a node becomes the stable leader of its shard, so split votes and pre-votes belong to
-//! the election that ends them. A node that starts as the leader, or that is promoted manually, is not elected.
+//! An *election* is counted when a node becomes the stable leader of its shard, or when it has failed, because a candidate
+//! stands in a later epoch. A node that starts as the leader, or that is promoted manually, is not elected.
 //!
 //! An election is *needless* if the leader that it deposes was running and could reach a quorum for the whole time that
 //! the others waited for it. Only a timeout, automatic or manual, can begin one. So a handover or a change of members is
@@ -15,7 +15,7 @@ use crate::sim::{InputKind, Link, Record, RecordDetail, RecordFilter, RecordKind
 /// The number of elections in a run, or in its beginning.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct ElectionCount {
-    /// All elections, including the first one.
+    /// All elections, including the first one and those that failed.
     pub total: u32,
     /// The elections that deposed a leader which was running and could reach a quorum.
     pub needless: u32,
@@ -28,7 +28,7 @@ impl ElectionCount {
         run.spec().roles.iter().any(|role| role.is_stable_leader()).then(|| {
             let mut elections = Elections::default();
             elections.update(run);
-            elections.last_until(u32::MAX).map(|last| last.count).unwrap_or_default()
+            elections.count_until(u32::MAX)
         })
     }
 }
@@ -51,8 +51,8 @@ pub(crate) struct Expiry {
 pub(crate) struct Election {
     pub(crate) winner: NodeId,
     event: u32,
-    /// The count up to and including this election.
-    pub(crate) count: ElectionCount,
+    /// The number of needless elections up to and including this one.
+    needless: u32,
     /// `None` for a shard's first election, and if no timeout is on the causal path to the win.
     pub(crate) expiry: Option<Expiry>,
 }
@@ -72,9 +72,12 @@ struct Tenure {
 #[derive(Default)]
 pub(crate) struct Elections {
     all: Vec<Election>,
+    /// The events in which an election without a winner was overtaken by the next one.
+    failures: Vec<u32>,
     records_read: usize,
     leading: NodeSet,
-    shards: Vec<(NodeSet, Option<Tenure>)>,
+    /// Each shard, its latest leader, and the epoch of its election in progress.
+    shards: Vec<(NodeSet, Option<Tenure>, Option<u32>)>,
 }
 
 impl Elections {
@@ -83,10 +86,20 @@ impl Elections {
         self.all[..self.all.partition_point(|election| election.event <= event)].last()
     }
 
+    /// Counts the elections up to and including an event.
+    pub(crate) fn count_until(&self, event: u32) -> ElectionCount {
+        let won = self.all.partition_point(|election| election.event <= event);
+        let total = won + self.failures.partition_point(|own| *own <= event);
+        ElectionCount {
+            total: total as u32,
+            needless: self.last_until(event).map_or(0, |last| last.needless),
+        }
+    }
+
     /// Reads the records that the run has added since the last call.
     pub(crate) fn update(&mut self, run: &dyn SimulatedRun) {
         if self.shards.is_empty() {
-            self.shards = shards(run).into_iter().map(|shard| (shard, None)).collect();
+            self.shards = shards(run).into_iter().map(|shard| (shard, None, None)).collect();
         }
         let (trace, end) = (run.trace(), run.trace().records().len());
         for index in trace.select(self.records_read..end, &[RecordKind::Role, RecordKind::Crash], &[]) {
@@ -97,14 +110,16 @@ impl Elections {
 
     fn apply(&mut self, run: &dyn SimulatedRun, record: &Record, event: u32) {
         let (node, was_leading) = (record.node, self.leading.contains(record.node));
-        let Some((_, latest)) = self.shards.iter_mut().find(|(shard, _)| shard.contains(node)) else {
+        let Some((_, latest, standing)) = self.shards.iter_mut().find(|(shard, ..)| shard.contains(node))
+        else {
             return;
         };
-        if let (RecordDetail::Role { role, epoch, .. }, Some(tenure)) = (record.detail(), latest.as_mut())
-            && epoch > tenure.epoch
+        if let RecordDetail::Role { role, epoch, .. } = record.detail()
+            && epoch > latest.map_or(0, |tenure| tenure.epoch).max(standing.unwrap_or(0))
             && run.spec().roles.get(usize::from(role)).is_some_and(|role| role.rank == 1)
         {
-            tenure.challenged.get_or_insert(event);
+            self.failures.extend(standing.replace(epoch).map(|_| event));
+            latest.iter_mut().for_each(|tenure| _ = tenure.challenged.get_or_insert(event));
         }
         let is_stable =
             |role| run.spec().roles.get(usize::from(role)).is_some_and(|own| own.is_stable_leader());
@@ -121,6 +136,7 @@ impl Elections {
             return;
         };
         self.leading.insert(node);
+        standing.take_if(|own| *own <= epoch);
         let previous = *latest;
         if previous.is_none_or(|old| old.epoch < epoch || old.until.is_some()) {
             *latest = Some(Tenure { leader: node, epoch, from: event, until: None, challenged: None });
@@ -132,9 +148,8 @@ impl Elections {
         let deposed = previous.filter(|old| old.epoch < epoch);
         let is_needless = deposed.is_some_and(|old| old.ends_needlessly(run, node, event));
         let expiry = deposed.and_then(|old| old.first_expiry(run, &old.path_to(run, event)));
-        let ElectionCount { total, needless } = self.all.last().map(|last| last.count).unwrap_or_default();
-        let count = ElectionCount { total: total + 1, needless: needless + u32::from(is_needless) };
-        self.all.push(Election { winner: node, event, count, expiry });
+        let needless = self.all.last().map_or(0, |last| last.needless) + u32::from(is_needless);
+        self.all.push(Election { winner: node, event, needless, expiry });
     }
 }
 

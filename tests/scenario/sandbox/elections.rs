@@ -61,7 +61,10 @@ fn the_count_covers_the_whole_run_up_to_the_playhead() {
         let past = &trace.records()[..trace.records_until(session.frame().event)];
         let wins = past.iter().filter(|record| record.leads()).count() as u32;
         assert!(wins as u64 >= ms / 1_000);
-        assert_eq!(count(&session), (wins, wins.saturating_sub(1)), "{ms}");
+        // Every term has one election, and the latest one may not be over.
+        let term = session.frame().nodes.iter().map(|node| node.epoch).max().unwrap();
+        let is_open = term > 0 && !session.frame().nodes.iter().any(|node| node.leads && node.epoch == term);
+        assert_eq!(count(&session), (term - u32::from(is_open), wins.saturating_sub(1)), "{ms}");
     }
 }
 
