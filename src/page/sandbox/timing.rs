@@ -15,7 +15,7 @@ pub(super) fn TimingSection(PanelProps { host, lang, .. }: &PanelProps) -> Html 
         (session.focused().scenario().entry, session.settings_at_playhead(), session.may_edit("settings"))
     });
     let shown = if may_edit { entry.main_timing_settings() } else { Vec::new() };
-    let title = text!("Timing").get(lang);
+    let title = text!("Timing from now on").get(lang);
     let rows = shown.iter().filter_map(|setting| {
         render_row(host, &gestures, setting, settings.get(setting.id)?.durations()?, lang)
     });

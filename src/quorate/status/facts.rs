@@ -118,9 +118,7 @@ impl StatusContext<'_> {
                 .then(|| self.write_route(&connectivity, claimants.minus(stale_leaders)))
                 .flatten(),
             figures: self.figures(&connectivity, at),
-            elections: needs_leader.then(|| {
-                self.elections.last_until(self.frame.event).map(|last| last.count).unwrap_or_default()
-            }),
+            elections: needs_leader.then(|| self.elections.count_until(self.frame.event)),
             violation: self.run.violations().iter().position(|violation| violation.event <= self.frame.event),
         }
     }

@@ -134,5 +134,7 @@ struct StatusContext<'a> {
     frame: &'a Frame,
     summary: &'a RunSummary,
     window: &'a SummaryWindow,
+    /// The guarantee that the run's changes of timing remove.
+    lost_guarantee: Option<&'a LocalizedText>,
     elections: &'a Elections,
 }

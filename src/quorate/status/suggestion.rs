@@ -81,10 +81,9 @@ impl StatusContext<'_> {
             self.suggest_timing_reset(),
             (is_averaged && !is_over).then_some(Suggestion::StartAgain),
         ];
-        let mut experiments = self.experiments(facts);
-        let experiments =
-            experiments.next().into_iter().chain(self.suggest_priority(facts)).chain(experiments);
-        urgent.into_iter().flatten().chain(experiments.filter(|_| !is_over)).take(SUGGESTIONS_MAX).collect()
+        let mut all = urgent.into_iter().flatten().chain(self.experiments(facts).filter(|_| !is_over));
+        let priority = self.suggest_priority(facts).filter(|_| !is_over);
+        all.next().into_iter().chain(priority).chain(all).take(SUGGESTIONS_MAX).collect()
     }
 
     /// Returns the index of the change of weights that cannot complete because there is no quorum.

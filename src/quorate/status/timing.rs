@@ -1,7 +1,7 @@
 //! What the timing and the priorities mean for who leads.
 
 use super::{ServiceState, StatusContext, StatusFacts, Suggestion};
-use crate::model::{Lang, NodeId, NodeSet, Time, said};
+use crate::model::{DEFAULT_PRIORITY, Lang, NodeId, NodeSet, Time, said};
 use crate::wording::listed_with_and;
 
 impl StatusContext<'_> {
@@ -10,17 +10,22 @@ impl StatusContext<'_> {
         let (scenario, at) = (self.scenario, self.frame.at);
         let has_changed =
             scenario.settings_changes.iter().any(|change| change.at <= at && !change.values.is_empty());
-        let warnings = [
-            scenario.describe_slow_heartbeat(at),
-            has_changed.then(|| scenario.describe_lost_guarantee()).flatten(),
-        ];
         let mut sentences =
-            Vec::from_iter(warnings.into_iter().flatten().map(|text| text.get(lang).to_owned()));
+            Vec::from_iter(scenario.describe_slow_heartbeat(at).map(|text| text.get(lang).to_owned()));
+        if !sentences.is_empty()
+            && facts.state == ServiceState::Serving
+            && self.needless_elections_since_change() == 0
+        {
+            sentences.push(said!(lang, "So far, the client’s writes break the silence."));
+        }
+        if has_changed {
+            sentences.extend(self.lost_guarantee.map(|text| text.get(lang).to_owned()));
+            let note = scenario.warning_about(&scenario.settings_at(at));
+            sentences.extend(note.map(|note| note.sentence(lang).replace('`', "")));
+        }
         sentences.extend(
-            has_changed
-                .then(|| scenario.settings_warning_at(at))
-                .flatten()
-                .map(|note| note.sentence(lang).replace('`', "")),
+            self.preferred_leader(facts)
+                .map(|leader| said!(lang, "{leader} has the highest priority.", leader)),
         );
         sentences.extend(self.lighter_leader(facts).map(|(leader, heaviest, has_priority)| {
             let nodes = listed_with_and(heaviest, lang);
@@ -34,12 +39,16 @@ impl StatusContext<'_> {
 
     /// Returns whether the heartbeat is too slow, and has cost several leaders their office without any fault.
     pub(super) fn keeps_losing_leaders(&self, facts: &StatusFacts) -> bool {
+        facts.faults.is_empty()
+            && self.needless_elections_since_change() > 1
+            && self.scenario.describe_slow_heartbeat(self.frame.at).is_some()
+    }
+
+    fn needless_elections_since_change(&self) -> u32 {
         let times = self.scenario.settings_changes.iter().map(|change| change.at);
         let since = times.filter(|at| *at <= self.frame.at).max().unwrap_or_default();
-        let needless = |event| self.elections.last_until(event).map_or(0, |last| last.count.needless);
-        facts.faults.is_empty()
-            && needless(self.frame.event) >= needless(self.run.trace().events_until(since)) + 2
-            && self.scenario.describe_slow_heartbeat(self.frame.at).is_some()
+        let needless = |event| self.elections.count_until(event).needless;
+        needless(self.frame.event).saturating_sub(needless(self.run.trace().events_until(since)))
     }
 
     /// Suggests the timing of the start, if a change has made the heartbeat too slow.
@@ -52,6 +61,17 @@ impl StatusContext<'_> {
     pub(super) fn suggest_priority(&self, facts: &StatusFacts) -> Option<Suggestion> {
         let (_, heaviest, has_priority) = self.lighter_leader(facts)?;
         (!has_priority && self.scenario.entry.heeds.priorities).then_some(Suggestion::Prefer(heaviest))
+    }
+
+    /// Returns the leader if it has the highest priority, and that is above the default.
+    fn preferred_leader(&self, facts: &StatusFacts) -> Option<NodeId> {
+        let priority = |node| self.run.plan().priority_at(node, self.frame.at);
+        let highest =
+            self.scenario.nodes().map(priority).max().filter(|highest| *highest > DEFAULT_PRIORITY)?;
+        facts
+            .leaders
+            .iter()
+            .find(|leader| priority(*leader) == highest && self.lighter_leader(facts).is_none())
     }
 
     /// Returns the leader, the heaviest nodes that it is in contact with if they outweigh it, and whether it has a higher

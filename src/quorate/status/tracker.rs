@@ -36,6 +36,7 @@ pub(crate) struct StatusTracker {
     /// A summary of the whole run, which is computed on demand, and at most once for each position of the window.
     whole_summary: OnceCell<RunSummary>,
     elections: Elections,
+    lost_guarantee: Option<LocalizedText>,
     status: Option<LiveStatus>,
     /// The event for which the status was computed, and whether a violation happens at that time. It is `None`
     /// after the run is replaced.
@@ -104,7 +105,8 @@ impl StatusTracker {
     ) -> Option<LiveStatus> {
         if self.cache_key.is_none() {
             (self.recent_summary, self.earlier_figures, self.overlap_risk) = Default::default();
-            self.elections = Elections::default();
+            (self.elections, self.lost_guarantee) =
+                (Elections::default(), scenario.describe_lost_guarantee());
         }
         let recent = self.recent_summary.get_or_insert_default();
         let key = Some((frame.event, run.violations().iter().any(|violation| violation.at == frame.at)));
@@ -124,6 +126,7 @@ impl StatusTracker {
             summary: &recent.summary,
             window: &recent.window,
             elections: &self.elections,
+            lost_guarantee: self.lost_guarantee.as_ref(),
         };
         let facts = now.collect_facts();
         let [headline, detail] = now.headline_and_detail(&facts);

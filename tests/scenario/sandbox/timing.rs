@@ -129,6 +129,7 @@ fn a_lighter_leader_is_explained_and_a_preferred_node_takes_the_lead_back() {
         play(&mut session, 1_500);
         assert_eq!(leader(&session) == heavy, leads, "{}", text(&session));
         assert!(!text(&session).contains("fewer votes"), "{}", text(&session));
+        assert_eq!(text(&session).contains("has the highest priority"), leads, "{}", text(&session));
     }
     assert!(matches!(session.edit_to_prefer(NodeSet::only(heavy)), Some(TimingEdit::Prefer(_, false))));
 }
@@ -180,6 +181,34 @@ fn a_file_can_change_weights_and_timing_in_one_entry_and_in_any_order() {
     }
 }
 
+#[test]
+fn the_timing_survives_a_move_to_three_regions() {
+    let mut session = running_raft();
+    retime(&mut session, TimingEdit::Preset(Some(0)));
+    act(&mut session, Sandbox::SetRegions(true));
+    assert_eq!(session.settings_at_playhead().range("election").least, Span::ms(1_000));
+}
+
+#[test]
+fn sweeps_and_guarantees_heed_a_change_during_the_run() {
+    let read = |fields: &str| from_json(&format!(r#"{{"version": 1, {fields}}}"#)).unwrap();
+    let raft = read(
+        r#""protocol": "raft", "changes": [{"at": 9, "settings": {"heartbeat": 20, "election": [900, 999]}}]"#,
+    );
+    let axis = quorate::sweep::Axis::parse("settings.heartbeat=30,40").unwrap();
+    let (_, varied) = quorate::sweep::Sweep::new(&raft, vec![axis], 1, None).unwrap().scenario(1).unwrap();
+    let settings = varied.settings_at(Time::ms(10));
+    assert_eq!((settings.span("heartbeat"), settings.range("election").least), (Span::ms(40), Span::ms(900)));
+    let patroni = |changes: &str| {
+        let fields = format!(
+            r#""protocol": "postgresql-patroni", "settings": {{"synchronous_mode": "on"}}, "changes": [{changes}]"#
+        );
+        let scenario = read(&fields);
+        scenario.entry.property_specs().iter().filter(|(_, property)| scenario.promises(property.id)).count()
+    };
+    assert!(patroni(r#"{"at": 9, "settings": {"cancel-after": 50}}"#) < patroni(""));
+}
+
 /// Returns `base` with random faults, and with changes that scale its durations by 1/8 to 8.
 fn with_random_timing(base: &Scenario, seed: u64) -> Scenario {
     let (mut random, end) = (RandomStream::of(seed, RandomSource::Storm, 99, 0), Time::ms(2_500));
@@ -220,7 +249,7 @@ fn random_changes_of_timing_keep_every_guarantee_unless_the_panel_says_otherwise
             if seed == 0 && safety.iter().any(|id| steady.promises(id) && !scenario.promises(id)) {
                 let session = live(scenario, Some(Time::ms(2_400)));
                 assert!(
-                    text(&session).contains("not guaranteed after a change of timing"),
+                    text(&session).contains("not guaranteed after this change of timing"),
                     "{}",
                     text(&session)
                 );

@@ -23,6 +23,7 @@ use crate::words::{self, localize, sweep as texts};
 use quorate::model::{Lang, NodeId, SettingKind, SettingValue, Text};
 use quorate::scenario::{LocalizedText, PUBLISHED_EXPERIMENTS, Scenario, from_json, to_json};
 use quorate::session::Open;
+use quorate::sim::RecordKind;
 use quorate::sweep::SweepMetric;
 use quorate::task::{SweepReport, SweepRequest, SweepRow, TaskReport, TaskRequest, scenario_for_run};
 
@@ -84,6 +85,18 @@ impl SweepForm {
 /// A suggested form value: its label, and the value that it fills in.
 type FormPreset<T> = (String, T);
 
+/// Returns the field that starts every run with the node that leads at the first fault of the displayed run. Otherwise
+/// another seed or timeout elects another leader, which the fault then misses.
+fn same_leader(host: &Host, scenario: &Scenario) -> Option<String> {
+    let first_fault = scenario.faults.iter().map(|fault| fault.from).min();
+    let leader = host.read(|session| {
+        let roles = session.run().trace().of_kind(RecordKind::Role).map(|(_, record)| record);
+        let earlier = roles.take_while(|record| Some(record.at()) <= first_fault);
+        earlier.filter(|record| record.leads()).last().map(|record| record.node)
+    });
+    scenario.entry.heeds.leader.then(|| format!("leader={}", leader.or(scenario.leader).unwrap_or(NodeId(0))))
+}
+
 /// Returns the fields that are worth varying, each with default values.
 fn suggested_fields(host: &Host, scenario: &Scenario, lang: Lang) -> Vec<FormPreset<String>> {
     let (spec, nodes) = (scenario.spec(), scenario.weights.len());
@@ -96,8 +109,9 @@ fn suggested_fields(host: &Host, scenario: &Scenario, lang: Lang) -> Vec<FormPre
         let name = wording::fault::label(&fault.kind, nodes, lang);
         list.push((localize(texts::WHEN, lang, &[("what", &name)]), format!("faults[{place}]=0..{end}/41")));
     }
+    let settings = host.read(quorate::session::Session::settings_at_playhead);
     for setting in spec.settings {
-        let value = match (setting.kind, scenario.settings.get(setting.id)) {
+        let value = match (setting.kind, settings.get(setting.id)) {
             (SettingKind::Span { .. }, Some(SettingValue::Span(span))) => {
                 [0.5, 1.0, 2.0, 4.0].map(|times| (span.as_ms().max(1.0) * times).to_string()).join(",")
             }
@@ -120,16 +134,7 @@ fn suggested_fields(host: &Host, scenario: &Scenario, lang: Lang) -> Vec<FormPre
         let name = localize(words::WEIGHT_OF, lang, &[("node", &host.node_name(node))]);
         list.push((name, format!("weights[{}]=0..5/6", node.index())));
     }
-    if scenario.entry.heeds.leader {
-        // Otherwise another seed elects another leader, which the fault then misses.
-        let node = scenario
-            .faults
-            .iter()
-            .find_map(|fault| fault.kind.node())
-            .or(scenario.leader)
-            .unwrap_or(NodeId(0));
-        list.push((LEADS_FIRST.get(lang).to_owned(), format!("leader={node}")));
-    }
+    list.extend(same_leader(host, scenario).map(|field| (LEADS_FIRST.get(lang).to_owned(), field)));
     list.push((words::DELAY.get(lang).to_owned(), "network.delay=1,5,10,20,50".to_owned()));
     list.push((words::LOSS.get(lang).to_owned(), "network.loss=0,0.01,0.05,0.1,0.2".to_owned()));
     list
@@ -260,11 +265,19 @@ fn render_form(
     scenario: &Scenario,
     lang: Lang,
 ) -> Html {
+    let leader =
+        same_leader(host, scenario).filter(|_| !scenario.faults.is_empty() && scenario.leader.is_none());
     let set = |change: fn(&mut SweepForm, String)| {
-        let form = form.clone();
+        let (form, leader) = (form.clone(), leader.clone());
         Callback::from(move |text: String| {
             let mut next = (*form).clone();
             change(&mut next, text);
+            let [first, second] = &mut next.varied_fields;
+            let is_new_setting =
+                first.starts_with("settings.") && field_path(first) != field_path(&form.varied_fields[0]);
+            if let Some(leader) = leader.as_ref().filter(|_| is_new_setting && second.is_empty()) {
+                second.clone_from(leader);
+            }
             form.set(next);
         })
     };

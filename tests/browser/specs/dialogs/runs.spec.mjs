@@ -13,7 +13,7 @@ test("a field is varied, the time is measured, and a result opens its run", asyn
   const before = await open(page, "./#scenario=raft/leader-crash");
   await manyRuns(page);
   await dialog(page).getByRole("combobox", { name: "Vary" }).selectOption("Election timeout");
-  await dialog(page).getByRole("combobox", { name: "and", exact: true }).selectOption("Initial leader");
+  await expect(dialog(page).getByRole("combobox", { name: "and", exact: true }).locator("option:checked")).toHaveText("Initial leader");
   await dialog(page).getByRole("combobox", { name: "Measure" }).selectOption("time until there is a new leader");
   await dialog(page).getByRole("spinbutton", { name: "Runs per value" }).fill("20");
   await page.keyboard.press("Tab");
