@@ -2,7 +2,7 @@
 
 use quorate::catalogue::PROTOCOLS;
 use quorate::scenario::{Scenario, from_json, read};
-use quorate::sim::{Progress, Record, RecordKind, SimulatedRun};
+use quorate::sim::{Progress, RecordKind, SimulatedRun};
 use quorate::sweep::{Axis, Sweep, SweepMetric, group_samples};
 use quorate::verdict::ElectionCount;
 

@@ -131,7 +131,7 @@ fn duration_row(props: &DelayEditorProps, name: Text, us: f64, make: fn(&Delay, 
     let (lang, name, delay) = (*lang, name.get(*lang), delay.clone());
     let on_change = on_change.reform(move |time: Span| (make(&delay, time.0 as f64), None));
     let field = html! {
-        <TimeInput label={format!("{label}: {name}")} {lang} value={Span(us as u64)} least={Span(0)} most={DELAY_MAX} steppers=true {on_change} />
+        <TimeInput label={format!("{label}: {name}")} {lang} value={Span(us as u64)} least={Span(0)} most={DELAY_MAX} {on_change} />
     };
     render_setting_row(name, "", field)
 }

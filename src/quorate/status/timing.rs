@@ -57,10 +57,14 @@ impl StatusContext<'_> {
         (is_slow(self.frame.at) && !is_slow(Time(0))).then_some(Suggestion::ResetTiming)
     }
 
-    /// Suggests a priority for the heaviest nodes, if a lighter one leads.
+    /// Suggests a priority for the heaviest nodes, if a lighter one has won an election under the present weights.
     pub(super) fn suggest_priority(&self, facts: &StatusFacts) -> Option<Suggestion> {
         let (_, heaviest, has_priority) = self.lighter_leader(facts)?;
-        (!has_priority && self.scenario.entry.heeds.priorities).then_some(Suggestion::Prefer(heaviest))
+        let since =
+            self.current_change().map_or(0, |current| self.run.trace().events_until(current.change.at));
+        let has_won = self.elections.last_until(self.frame.event).is_some_and(|last| last.event > since);
+        (has_won && !has_priority && self.scenario.entry.heeds.priorities)
+            .then_some(Suggestion::Prefer(heaviest))
     }
 
     /// Returns the leader if it has the highest priority, and that is above the default.

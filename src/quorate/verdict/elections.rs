@@ -50,7 +50,7 @@ pub(crate) struct Expiry {
 #[derive(Clone, Copy)]
 pub(crate) struct Election {
     pub(crate) winner: NodeId,
-    event: u32,
+    pub(crate) event: u32,
     /// The number of needless elections up to and including this one.
     needless: u32,
     /// `None` for a shard's first election, and if no timeout is on the causal path to the win.

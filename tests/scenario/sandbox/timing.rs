@@ -120,6 +120,11 @@ fn a_lighter_leader_is_explained_and_a_preferred_node_takes_the_lead_back() {
     weigh(&mut session, heavy.0, 2);
     play(&mut session, 600);
     assert!(text(&session).contains(&format!("leads with fewer votes than {heavy}")), "{}", text(&session));
+    assert!(matches!(status(&session).suggestions[1], Suggestion::Split(_)));
+    let light = &session.frame().nodes[(heavy.index() + 1) % 5];
+    let timeout = ManualEdit::Timeout(light.id, light.timer.unwrap().0);
+    act(&mut session, timeout);
+    play(&mut session, 600);
     assert_eq!(status(&session).suggestions[1], Suggestion::Prefer(NodeSet::only(heavy)));
     retime(&mut session, TimingEdit::Prefer(NodeSet::only(heavy), true));
     for (edit, leads) in

@@ -38,6 +38,7 @@ test("both ends of a range are typed in one go, even if the first passes the sec
   await page.keyboard.type("1s");
   await page.keyboard.press("Tab");
   await expect(longest).toHaveValue("2 s");
+  await expect.poll(() => longest.evaluate((input) => input.selectionEnd - input.selectionStart)).toBe(3);
   await page.keyboard.type("3 s\n");
   await expect(shortest).toHaveValue("1 s");
   await expect(longest).toHaveValue("3 s");

@@ -299,7 +299,7 @@ test("with etcd's timing, a site fails, and the preferred site takes the lead ba
   await choose(page, site("East"), "Crash");
   await expect(page.locator(".time-bar")).toContainText(/in 30 other runs/i, { timeout: 30_000 });
   await choose(page, site("East"), "Restart");
-  await expect(page.getByRole("button", { name: /^S[12], leader/i })).toBeVisible({ timeout: 30_000 });
+  await expect(page.getByRole("button", { name: /^S[12], term \d+, leader/ })).toBeVisible({ timeout: 30_000 });
 });
 
 test("a returning visitor is told that their cluster was restored", async ({ page }) => {
