@@ -2,7 +2,7 @@
 
 use quorate::catalogue::PROTOCOLS;
 use quorate::scenario::{Scenario, from_json, read};
-use quorate::sim::{Progress, RecordKind, SimulatedRun};
+use quorate::sim::{Progress, RecordDetail, RecordKind, SimulatedRun};
 use quorate::sweep::{Axis, Sweep, SweepMetric, group_samples};
 use quorate::verdict::ElectionCount;
 
@@ -23,6 +23,22 @@ fn count(scenario: &Scenario) -> (u32, u32) {
     ElectionCount::of(&*whole(scenario)).map(|count| (count.total, count.needless)).expect("a count")
 }
 
+/// Returns the won and the needless elections of a Raft run, after checking that every finished term counts once.
+fn won_and_needless(scenario: &Scenario) -> (u32, u32) {
+    let run = whole(scenario);
+    let roles = run.trace().of_kind(RecordKind::Role).filter_map(|(_, record)| {
+        if let RecordDetail::Role { epoch, leads, .. } = record.detail() {
+            Some((epoch, leads))
+        } else {
+            None
+        }
+    });
+    let roles = Vec::from_iter(roles);
+    let ((term, is_won), (total, needless)) = (*roles.iter().max().expect("a role"), count(scenario));
+    assert_eq!(total, term - u32::from(!is_won));
+    (roles.iter().filter(|(_, leads)| *leads).count() as u32, needless)
+}
+
 #[test]
 fn only_a_leader_that_runs_and_reaches_a_quorum_is_deposed_needlessly() {
     for (fields, expected) in [
@@ -34,14 +50,14 @@ fn only_a_leader_that_runs_and_reaches_a_quorum_is_deposed_needlessly() {
         (r#""faults": [{"partition": [["S5"]], "from": 1000, "until": 2000}]"#, (2, 1)),
         (r#""priorities": {"S3": 5}"#, (2, 0)),
     ] {
-        assert_eq!(count(&raft(fields)), expected, "{fields}");
+        assert_eq!(won_and_needless(&raft(fields)), expected, "{fields}");
     }
-    let (total, needless) = count(&raft(r#""settings": {"heartbeat": 500}, "clients": []"#));
+    let (total, needless) = won_and_needless(&raft(r#""settings": {"heartbeat": 500}, "clients": []"#));
     assert!(total > 5 && needless == total - 1, "{total} {needless}");
     // Here S2 stands for term 23 just before S4 wins term 22.
     let overtaken = r#"{"version": 1, "protocol": "raft", "seed": 6, "duration": 9000, "settings": {"heartbeat": 500},
         "network": {"delay": {"uniform": [18, 24]}, "clients": 10}, "clients": [{"start": 230, "think": 900}]}"#;
-    assert_eq!(count(&from_json(overtaken).expect("a scenario")), (32, 31));
+    assert_eq!(won_and_needless(&from_json(overtaken).expect("a scenario")), (32, 31));
 }
 
 #[test]
@@ -83,8 +99,7 @@ fn a_sweep_over_the_election_timeout_agrees_with_the_trace() {
             let roles = run.trace().of_kind(RecordKind::Role).map(|(_, record)| record);
             let won = Vec::from_iter(roles.filter(|record| record.leads()));
             let wins = Vec::from_iter(won.iter().map(|record| record.at()));
-            let quorate::sim::RecordDetail::Role { epoch: terms, .. } = won.last().expect("a win").detail()
-            else {
+            let RecordDetail::Role { epoch: terms, .. } = won.last().expect("a win").detail() else {
                 unreachable!()
             };
             assert_eq!((sample.figures.elections, sample.figures.needless_elections), (Some(terms), Some(0)));

@@ -136,7 +136,6 @@ impl Elections {
             return;
         };
         self.leading.insert(node);
-        standing.take_if(|own| *own <= epoch);
         let previous = *latest;
         if previous.is_none_or(|old| old.epoch < epoch || old.until.is_some()) {
             *latest = Some(Tenure { leader: node, epoch, from: event, until: None, challenged: None });
@@ -144,6 +143,10 @@ impl Elections {
         let resumes = previous.is_some_and(|old| (old.leader, old.epoch) == (node, epoch));
         if was_leading || resumes || run.trace().link(event).is_none() {
             return;
+        }
+        if standing.take_if(|own| *own <= epoch).is_none() && standing.is_some() {
+            // This election was overtaken, and so has been counted as a failure.
+            self.failures.pop();
         }
         let deposed = previous.filter(|old| old.epoch < epoch);
         let is_needless = deposed.is_some_and(|old| old.ends_needlessly(run, node, event));

@@ -36,7 +36,7 @@ test("election timeouts are swept without JSON, and the longest outage opens its
   await page.keyboard.press("Tab");
   await dialog(page).getByRole("button", { name: "Start" }).click();
   await expect(dialog(page)).toContainText("Runs: 40");
-  await expect(dialog(page).getByRole("rowheader")).toHaveText(["150–300", "200–400"]);
+  await expect(dialog(page).getByRole("rowheader")).toHaveText(["S1", "150–300", "S1", "200–400"]);
   const cells = dialog(page).getByRole("row").nth(1).getByRole("cell");
   await expect(cells).toHaveText(["20 fine", "0", "0", "0", "0"]);
   await dialog(page).getByRole("combobox", { name: "Measure" }).selectOption("Longest outage");
