@@ -51,6 +51,12 @@ impl Details {
         })
     }
 
+    /// Returns the ID of the main timeout, if there is one.
+    #[must_use]
+    pub fn main_timeout(&self) -> Option<&'static str> {
+        self.timing.main.first().copied().or_else(|| Some(self.live_settings().next()?.id))
+    }
+
     /// Returns the settings that the playground shows beside the votes, the main timeout first.
     #[must_use]
     pub fn main_timing_settings(&self) -> Vec<&'static Setting> {
@@ -60,14 +66,19 @@ impl Details {
         }
     }
 
+    /// Returns the settings with which the protocol's sandbox starts.
+    #[must_use]
+    pub fn sandbox_settings(&self) -> Settings {
+        let mut settings = Settings::defaults(self.spec.settings);
+        self.sandbox.settings.iter().for_each(|(id, value)| settings.set(id, *value));
+        settings
+    }
+
     /// Returns the settings with a real system's timing, or those of the sandbox if there is no `preset`.
     #[must_use]
     pub fn preset_settings(&self, preset: Option<&TimingPreset>) -> Settings {
+        let Some(preset) = preset else { return self.sandbox_settings() };
         let mut settings = Settings::defaults(self.spec.settings);
-        let Some(preset) = preset else {
-            self.sandbox.settings.iter().for_each(|(id, value)| settings.set(id, *value));
-            return settings;
-        };
         for (id, least, most) in preset.values {
             let range = SpanRange { least: Span::ms(*least), most: Span::ms(*most) };
             let is_range = matches!(settings.get(id), Some(SettingValue::Range(_)));

@@ -137,7 +137,7 @@ impl Scenario {
         let mut sandbox =
             Self { thresholds, weights, seed: SEED, consecutive_values: true, ..Self::plain(entry, nodes) };
         (sandbox.network.delay, sandbox.network.clients) = (LINK_DELAY, CLIENT_DELAY);
-        sandbox.settings = entry.preset_settings(None);
+        sandbox.settings = entry.sandbox_settings();
         sandbox.clients = default_clients(&sandbox);
         sandbox
     }

@@ -44,7 +44,7 @@ impl Scenario {
 
     /// Returns the longest value of the protocol's main timeout with which a timer may be running at `at`.
     pub(crate) fn main_timeout_at(&self, at: Time) -> Span {
-        let Some(id) = self.entry.main_timing_settings().first().map(|setting| setting.id) else {
+        let Some(id) = self.entry.main_timeout() else {
             return Span(0);
         };
         let longest = |value: Option<SettingValue>| value.and_then(|own| own.durations()).map(|own| own.most);

@@ -1,6 +1,7 @@
 //! Describes the current state of a run in one sentence, for the caption above the diagram and for screen readers.
 
 use super::{QuorumTally, names};
+use crate::model::late::{FunctionTable, LazyTable};
 use crate::model::{
     Arg, Lang, MissedDeadline, NodeId, NodeSet, NoticeLevel, Packed as _, Spec, Violation, said,
 };
@@ -9,6 +10,18 @@ use crate::sim::{ChangeKind, Frame, Record, RecordDetail, RecordKind, SimulatedR
 use crate::verdict::RunSummary;
 use crate::wording::fault;
 use crate::wording::timing::describe_settings_change;
+
+/// Describes a change of settings. It is loaded lazily, because the first picture has no such change.
+pub(super) struct ChangeDescriber(fn(&dyn SimulatedRun, usize, Lang) -> String);
+
+impl FunctionTable for ChangeDescriber {
+    const TABLE: &'static Self = &Self(|run, index, lang| {
+        let change = describe_settings_change(run, index, lang);
+        said!(lang, "An operator changes every node’s configuration: {change}.", change)
+    });
+}
+
+pub(super) static CHANGE_DESCRIBER: LazyTable<ChangeDescriber> = LazyTable::empty();
 
 /// The kind of a caption, which determines its style.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Default)]
@@ -394,8 +407,7 @@ pub fn record_caption(record: &Record, run: &dyn SimulatedRun, lang: Lang) -> Ca
         | RecordDetail::Resume
         | RecordDetail::Fault { .. } => fault::announce(record, run, lang).unwrap_or_default(),
         RecordDetail::Change { which, kind: ChangeKind::Settings } => {
-            let change = describe_settings_change(run, which, lang);
-            said!(lang, "An operator changes every node’s configuration: {change}.", change)
+            CHANGE_DESCRIBER.get().map(|describe| describe.0(run, which, lang)).unwrap_or_default()
         }
         RecordDetail::Change { which, kind } => {
             let Some(change) = run.plan().changes.get(which) else { return Caption::default() };

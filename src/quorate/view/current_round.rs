@@ -25,6 +25,7 @@ static ROUND_DESCRIBER: LazyTable<RoundDescriber> = LazyTable::empty();
 
 pub(crate) fn register_round_describer() {
     ROUND_DESCRIBER.register();
+    super::caption::CHANGE_DESCRIBER.register();
 }
 
 /// What the cluster is doing or waiting for. Its texts use the nodes' display names.
