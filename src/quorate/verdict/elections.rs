@@ -9,7 +9,7 @@
 
 use super::Connectivity;
 use crate::check::shards;
-use crate::model::{ArgKind, NodeId, NodeSet, PolledDeadline, Span, Time};
+use crate::model::{ArgKind, Ballot, NodeId, NodeSet, PolledDeadline, Span, Time};
 use crate::sim::{InputKind, Link, Record, RecordDetail, RecordFilter, RecordKind, SimulatedRun};
 
 /// The number of elections in a run, or in its beginning.
@@ -72,11 +72,13 @@ struct Tenure {
 #[derive(Default)]
 pub(crate) struct Elections {
     all: Vec<Election>,
-    /// The events in which an election without a winner was overtaken by the next one.
-    failures: Vec<u32>,
+    /// The event in which each election was counted, because it was won or overtaken by the next one.
+    counted: Vec<u32>,
+    /// The round of the election that was last overtaken. It can still be won.
+    overtaken: Option<u32>,
     records_read: usize,
     leading: NodeSet,
-    /// Each shard, its latest leader, and the epoch of its election in progress.
+    /// Each shard, its latest leader, and the round of its election in progress.
     shards: Vec<(NodeSet, Option<Tenure>, Option<u32>)>,
 }
 
@@ -88,8 +90,7 @@ impl Elections {
 
     /// Counts the elections up to and including an event.
     pub(crate) fn count_until(&self, event: u32) -> ElectionCount {
-        let won = self.all.partition_point(|election| election.event <= event);
-        let total = won + self.failures.partition_point(|own| *own <= event);
+        let total = self.counted.partition_point(|own| *own <= event);
         ElectionCount {
             total: total as u32,
             needless: self.last_until(event).map_or(0, |last| last.needless),
@@ -114,11 +115,18 @@ impl Elections {
         else {
             return;
         };
+        // The ballots of one round differ only in their proposers, and belong to one election.
+        let has_ballots = run.spec().epoch.kind == ArgKind::Ballot;
+        let round = |epoch| if has_ballots { Ballot::from_bits(epoch).round() } else { epoch };
         if let RecordDetail::Role { role, epoch, .. } = record.detail()
-            && epoch > latest.map_or(0, |tenure| tenure.epoch).max(standing.unwrap_or(0))
+            && epoch > latest.map_or(0, |tenure| tenure.epoch)
+            && Some(round(epoch)) > *standing
             && run.spec().roles.get(usize::from(role)).is_some_and(|role| role.rank == 1)
         {
-            self.failures.extend(standing.replace(epoch).map(|_| event));
+            if let Some(failed) = standing.replace(round(epoch)) {
+                self.counted.push(event);
+                self.overtaken = Some(failed);
+            }
             latest.iter_mut().for_each(|tenure| _ = tenure.challenged.get_or_insert(event));
         }
         let is_stable =
@@ -144,10 +152,8 @@ impl Elections {
         if was_leading || resumes || run.trace().link(event).is_none() {
             return;
         }
-        if standing.take_if(|own| *own <= epoch).is_none() && standing.is_some() {
-            // This election was overtaken, and so has been counted as a failure.
-            self.failures.pop();
-        }
+        standing.take_if(|own| *own <= round(epoch));
+        self.counted.extend((self.overtaken.take() != Some(round(epoch))).then_some(event));
         let deposed = previous.filter(|old| old.epoch < epoch);
         let is_needless = deposed.is_some_and(|old| old.ends_needlessly(run, node, event));
         let expiry = deposed.and_then(|old| old.first_expiry(run, &old.path_to(run, event)));
