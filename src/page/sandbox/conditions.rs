@@ -42,7 +42,8 @@ fn render_spare_crashes(status: &LiveStatus, lang: Lang) -> Html {
         Ordering::Equal => "",
         Ordering::Less => "bad",
     };
-    let earlier = earlier.map(|value| said!(lang, "(was {value})", value));
+    let earlier =
+        earlier.filter(|value| now != Some(*value)).map(|value| said!(lang, "(was {value})", value));
     html! { <div class={tone}><dt>{ text!("Still survives").get(lang) }</dt><dd><b>{ value }</b>{ " " }<small>{ earlier }</small></dd></div> }
 }
 

@@ -224,7 +224,8 @@ impl Scenario {
 
     fn unsupported_change(&self, prefix: &str) -> Option<Ambiguity> {
         let is_unsupported = |change: &PlannedReconfiguration| change.by != self.supported_method(change.by);
-        let index = self.index_of_change_at(self.changes.iter().find(|change| is_unsupported(change))?.at)?;
+        let index = self.changes.iter().position(is_unsupported)?;
+        let index = self.locate_change(index, self.changes[index].at);
         let (mut as_read, mut by_hand) = (self.clone(), self.clone());
         as_read.changes.retain(|change| !is_unsupported(change));
         by_hand.changes.iter_mut().for_each(|change| change.by = ReconfigurationMethod::Hand);

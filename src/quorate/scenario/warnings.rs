@@ -42,10 +42,9 @@ impl Scenario {
     fn warn_inexact_stall(&self) -> Option<LocalizedText> {
         let warn = self.entry.details()?.stall_warning?;
         let mut stalls = self.faults.iter().filter(|fault| matches!(fault.kind, FaultKind::DiskStall { .. }));
-        let difference =
-            LocalizedText::from(stalls.find_map(|stall| {
-                self.successive_settings().find_map(|own| warn(&self.plan(), &own, stall))
-            })?);
+        let difference = LocalizedText::from(
+            stalls.find_map(|stall| warn(&self.plan(), &self.settings_at(stall.from), stall))?,
+        );
         Some(words!("`faults` has a disk stall that Quorate cannot model exactly. {difference}", difference))
     }
 

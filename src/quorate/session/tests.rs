@@ -57,6 +57,7 @@ pub(super) fn edit(session: &mut Session, edit: impl Into<Edit>) -> Option<&'sta
         Ok(_) => None,
         Err(Rejected::Locked(field)) => Some(field),
         Err(Rejected::Invalid(error) | Rejected::InvalidName(error)) => panic!("{error}"),
+        Err(Rejected::TooManyChanges) => panic!("too many changes"),
     }
 }
 

@@ -15,6 +15,7 @@ impl StatusContext<'_> {
         if !sentences.is_empty()
             && facts.state == ServiceState::Serving
             && self.needless_elections_since_change() == 0
+            && (at - self.last_change_time()).0 > 2 * scenario.main_timeout_at(at).0
         {
             sentences.push(said!(lang, "So far, the client’s writes break the silence."));
         }
@@ -44,9 +45,13 @@ impl StatusContext<'_> {
             && self.scenario.describe_slow_heartbeat(self.frame.at).is_some()
     }
 
-    fn needless_elections_since_change(&self) -> u32 {
+    fn last_change_time(&self) -> Time {
         let times = self.scenario.settings_changes.iter().map(|change| change.at);
-        let since = times.filter(|at| *at <= self.frame.at).max().unwrap_or_default();
+        times.filter(|at| *at <= self.frame.at).max().unwrap_or_default()
+    }
+
+    fn needless_elections_since_change(&self) -> u32 {
+        let since = self.last_change_time();
         let needless = |event| self.elections.count_until(event).needless;
         needless(self.frame.event).saturating_sub(needless(self.run.trace().events_until(since)))
     }

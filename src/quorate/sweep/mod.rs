@@ -184,12 +184,9 @@ impl Sweep {
     ) -> Result<Self, InputError> {
         // Sort the axes into the order in which a run's varied fields are listed.
         axes.sort_by(|one, other| one.path.cmp(&other.path));
-        let mut base = scenario.without_second_run().without_annotations();
-        // A change during the run would override the values to be tried.
-        axes.iter()
-            .filter_map(|axis| axis.path.strip_prefix("settings."))
-            .for_each(|id| base.remove_changes_of(id));
-        let scenario_json = serde_json::from_str(&to_json(&base)).unwrap_or_default();
+        let scenario_json =
+            serde_json::from_str(&to_json(&scenario.without_second_run().without_annotations()))
+                .unwrap_or_default();
         let (seeds_per_combination, cached_combination) = (seeds_per_combination.max(1), Mutex::default());
         let (randomized_fields, uncounted_messages) = (Vec::new(), Vec::new());
         let site_order = scenario.site_names();
@@ -363,6 +360,9 @@ impl Sweep {
             }
         };
         scenario.seed = scenario.seed.wrapping_add(number);
+        // A change during the run would override the value to be tried.
+        let paths = vary.keys().chain(self.randomized_fields.iter().map(|field| &field.axis.path));
+        paths.filter_map(|path| path.strip_prefix("settings.")).for_each(|id| scenario.remove_changes_of(id));
         Ok((vary, scenario))
     }
 

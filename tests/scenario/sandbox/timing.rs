@@ -187,6 +187,15 @@ fn a_file_can_change_weights_and_timing_in_one_entry_and_in_any_order() {
 }
 
 #[test]
+fn an_embed_that_locks_the_settings_refuses_a_change_of_timing() {
+    let mut session = running_raft();
+    session.allow(vec!["weights", "priorities"]);
+    assert!(matches!(session.perform(Edit::Timing(heartbeat(40)).into()), Err(Rejected::Locked("settings"))));
+    retime(&mut session, TimingEdit::Prefer(NodeSet::only(NodeId(0)), true));
+    assert_eq!(session.scenario().settings_changes[0].priorities, Some(vec![2]));
+}
+
+#[test]
 fn the_timing_survives_a_move_to_three_regions() {
     let mut session = running_raft();
     retime(&mut session, TimingEdit::Preset(Some(0)));

@@ -61,10 +61,14 @@ impl Scenario {
     fn describe_event_after_end(&self) -> Option<LocalizedText> {
         let end = Time(self.duration.0);
         let fault = self.faults.iter().position(|fault| fault.enabled && fault.from > end);
-        let change =
-            self.plan().change_times().find(|at| *at > end).and_then(|at| self.index_of_change_at(at));
+        let change = self.plan().change_times().enumerate().find(|(_, at)| *at > end);
         let claim = self.claims.iter().position(|claim| claim.from > end);
-        let late = [("faults", fault), ("changes", change), ("claims", claim)];
+        let [fault, claim] = [fault, claim].map(|index| Some(index?.to_string()));
+        let late = [
+            ("faults", fault),
+            ("changes", change.map(|(index, at)| self.locate_change(index, at))),
+            ("claims", claim),
+        ];
         let (field, index) = late.into_iter().find_map(|(field, index)| Some((field, index?)))?;
         let end = format_ms(self.duration);
         Some(words!(

@@ -107,9 +107,9 @@ impl Scenario {
         all
     }
 
-    /// Returns the index in the file's `changes` of the first entry at a time.
-    pub(in crate::scenario) fn index_of_change_at(&self, at: Time) -> Option<usize> {
-        self.written_changes().iter().position(|entry| entry.at == at)
+    /// Identifies an entry of `changes` for a message. Its `index` is that in the file only if all entries change weights.
+    pub(in crate::scenario) fn locate_change(&self, index: usize, at: Time) -> String {
+        if self.settings_changes.is_empty() { index.to_string() } else { format!("at={at}") }
     }
 
     pub(super) fn all_changes(&self) -> AllChanges {

@@ -66,6 +66,7 @@ const fn restricted(command: &Command) -> Restricted {
         Edit::Manual(_) => Restricted::Needs("by_hand"),
         Edit::Setup(_) => Restricted::Needs("seed"),
         Edit::Rename(..) | Edit::Topology(_) | Edit::Script(_) => Restricted::Refused,
+        Edit::Timing(_) => panic!("it needs a live run"),
         Edit::Text(_) => panic!("it leaves the goal and does not change the run"),
     }
 }
