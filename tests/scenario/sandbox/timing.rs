@@ -4,7 +4,7 @@ use super::*;
 use quorate::model::{PropertyKind, SpanRange};
 use quorate::scenario::{BRIEF_PAUSE, CHANGES_MAX};
 use quorate::session::TimingEdit;
-use quorate::sim::{FaultKind, RandomSource, RandomStream, SettingsChange, random_faults};
+use quorate::sim::{FaultKind, Network, RandomSource, RandomStream, SettingsChange, random_faults};
 
 fn retime(session: &mut Session, edit: TimingEdit) {
     act(session, Edit::Timing(edit));
@@ -223,7 +223,7 @@ fn sweeps_and_guarantees_heed_a_change_during_the_run() {
     assert!(patroni(r#"{"at": 9, "settings": {"cancel-after": 50}}"#) < patroni(""));
 }
 
-/// Returns `base` with random faults, and with changes that scale its durations by 1/8 to 8.
+/// Returns `base` with random faults, duplicate messages for odd seeds, and changes that scale its durations by 1/8 to 8.
 fn with_random_timing(base: &Scenario, seed: u64) -> Scenario {
     let (mut random, end) = (RandomStream::of(seed, RandomSource::Storm, 99, 0), Time::ms(2_500));
     let change = |at: u64| {
@@ -239,7 +239,8 @@ fn with_random_timing(base: &Scenario, seed: u64) -> Scenario {
     let settings_changes =
         (1..8).map(|step| 300 * step + seed % 7).map(change).filter(|own| !own.is_empty()).collect();
     let faults = random_faults(seed, base.weights.len(), (seed % 5) as usize, Time::ms(200), end);
-    Scenario { seed, settings_changes, faults, duration: Span(end.0), ..base.without_annotations() }
+    let network = Network { duplicate_ppm: 200_000 * (seed % 2) as u32, ..base.network.clone() };
+    Scenario { seed, settings_changes, faults, network, duration: Span(end.0), ..base.without_annotations() }
 }
 
 #[test]
