@@ -17,18 +17,17 @@ impl StatusContext<'_> {
             && self.needless_elections_since_change() == 0
             && (at - self.last_change_time()).0 > 2 * scenario.main_timeout_at(at).0
         {
-            sentences.push(said!(lang, "So far, the client’s writes break the silence."));
+            sentences.push(said!(lang, "So far, the client’s writes keep resetting the timers."));
         }
         if has_changed {
             sentences.extend(self.lost_guarantee.map(|text| text.get(lang).to_owned()));
             let note = scenario.warning_about(&scenario.settings_at(at));
             sentences.extend(note.map(|note| note.sentence(lang).replace('`', "")));
         }
-        sentences.extend(
-            self.preferred_leader(facts)
-                .map(|leader| said!(lang, "{leader} has the highest priority.", leader)),
-        );
-        sentences.extend(self.lighter_leader(facts).map(|(leader, heaviest, has_priority)| {
+        let lighter = self.lighter_leader(facts);
+        let preferred = self.preferred_leader(facts).filter(|_| lighter.is_none());
+        sentences.extend(preferred.map(|leader| said!(lang, "{leader} has the highest priority.", leader)));
+        sentences.extend(lighter.map(|(leader, heaviest, has_priority)| {
             let nodes = listed_with_and(heaviest, lang);
             match has_priority {
                 true => said!(lang, "{leader} has fewer votes than {nodes}, but a higher priority.", leader, nodes),
@@ -38,7 +37,7 @@ impl StatusContext<'_> {
         sentences
     }
 
-    /// Returns whether the heartbeat is too slow, and has cost several leaders their office without any fault.
+    /// Returns whether the heartbeat is too slow, and several working leaders have been deposed since the last change.
     pub(super) fn keeps_losing_leaders(&self, facts: &StatusFacts) -> bool {
         facts.faults.is_empty()
             && self.needless_elections_since_change() > 1
@@ -77,10 +76,7 @@ impl StatusContext<'_> {
         let priority = |node| self.run.plan().priority_at(node, self.frame.at);
         let highest =
             self.scenario.nodes().map(priority).max().filter(|highest| *highest > DEFAULT_PRIORITY)?;
-        facts
-            .leaders
-            .iter()
-            .find(|leader| priority(*leader) == highest && self.lighter_leader(facts).is_none())
+        facts.leaders.iter().find(|leader| priority(*leader) == highest)
     }
 
     /// Returns the leader, the heaviest nodes that it is in contact with if they outweigh it, and whether it has a higher
