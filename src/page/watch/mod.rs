@@ -187,7 +187,7 @@ pub(crate) fn WatchView(props: &WatchViewProps) -> Html {
             .is_some_and(|narration| narration.ask.is_some() && narration.answer.is_none());
         use_effect_with(asks, move |asks| {
             if *focused.borrow() {
-                dom::focus_soon(if *asks { "picks" } else { "go-on" }.to_owned());
+                dom::focus(if *asks { "#picks" } else { "#go-on" });
             }
         });
     }
