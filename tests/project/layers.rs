@@ -63,7 +63,10 @@ const LAYERS: &[(&str, &[&str])] = &[
     ),
     ("rounds", &["model", "sim"]),
     ("view", &["model", "quorum", "sim", "check", "script", "verdict", "explain", "wording", "rounds"]),
-    ("cause", &["model", "sim", "verdict", "explain", "wording", "scenario", "rounds", "view"]),
+    (
+        "cause",
+        &["model", "sim", "verdict", "explain", "wording", "scenario", "critical_path", "rounds", "view"],
+    ),
     ("figure", &["model", "sim", "verdict", "explain", "wording", "scenario", "sweep", "view", "cause"]),
     ("diagnosis", &["model", "sim", "script", "scenario"]),
     (

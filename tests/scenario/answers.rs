@@ -15,7 +15,22 @@ pub(super) fn story(id: &str) -> Session {
 }
 
 pub(super) fn more(session: &Session) -> String {
-    session.what_changed().expect("an answer").cause.sentence.en.clone()
+    let reason = session.what_changed().expect("an answer").cause.reason.as_ref();
+    reason.map(|reason| reason.sentence(Lang::En)).unwrap_or_default()
+}
+
+/// The two time bars of an answer, as text.
+pub(super) fn time_bars(session: &Session) -> [String; 2] {
+    let bars = session.what_changed().expect("an answer").cause.time_bars.clone().expect("two time bars");
+    bars.map(|bar| {
+        bar.map(|bar| format!("{} {}", bar.title(Lang::En), bar.describe_parts(Lang::En))).unwrap_or_default()
+    })
+}
+
+/// The two votes bars of an answer, as text.
+pub(super) fn votes_bars(session: &Session) -> [String; 2] {
+    let bars = session.what_changed().expect("an answer").cause.votes_bars.clone().expect("two votes bars");
+    bars.map(|bar| bar.describe(Lang::En))
 }
 
 /// The original's and the edited run's value in a row of the table.
@@ -57,10 +72,7 @@ fn a_cluster_that_becomes_stuck_is_reported_with_the_cause() {
     let mut session = story("caspaxos/without-a-log");
     set(&mut session, S1, 2);
     assert_eq!(headline(&session), "The cluster now gets stuck.");
-    assert_eq!(
-        more(&session),
-        "S1 is down, so S3 has only 2 votes for “Prepare 2.S3”, which now needs 3 instead of 2."
-    );
+    assert_eq!(more(&session), "S1 is down, so there is no quorum (votes reachable: 2, needed: 3).");
 }
 
 #[test]
@@ -134,7 +146,7 @@ fn a_rule_that_a_run_does_not_use_is_not_told() {
     let mut session = story("version-store/siblings");
     set(&mut session, Parameter::Weight(NodeId(3)), 2);
     assert_eq!(headline(&session), "The outcome is the same.");
-    assert!(more(&session).starts_with("The change has no effect on the course"), "{}", more(&session));
+    assert_eq!(more(&session), "");
 }
 
 #[test]
@@ -153,10 +165,7 @@ fn a_much_longer_outage_is_told_with_its_cause() {
     let mut session = story("multi-paxos/new-leader");
     set(&mut session, S1, 2);
     assert_eq!(row(&session, "Longest outage").expect("an outage"), ["242 ms", "670 ms"]);
-    assert_eq!(
-        more(&session),
-        "S1 is down, so S2 has only 2 votes for “Prepare 2”, which now needs 3 instead of 2."
-    );
+    assert_eq!(more(&session), "S1 is down, so there is no quorum (votes reachable: 2, needed: 3).");
 }
 
 #[test]

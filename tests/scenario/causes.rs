@@ -1,14 +1,14 @@
-//! A finding is explained by the round that decided it, and a fault is named only if it acts on that round.
+//! Outages, their causes and the bars that answer an edit.
 
-use super::answers::{more, story};
-use super::parameters::{S1, headline, reply, set, told};
+use super::answers::{more, story, time_bars, votes_bars};
+use super::parameters::{S1, headline, reply, set};
 use crate::support::fuzz::{Random, fuzz};
 use crate::support::runs::{any_run, fault, finished};
 use crate::support::session::Apply;
 use quorate::cause::VotesBar;
 use quorate::explain::{ChangeEffect, RunFact, facts};
 use quorate::model::{Lang, NodeId, OutageCause, Time};
-use quorate::rounds::VoterResponse;
+use quorate::rounds::{RoundResult, VoterResponse};
 use quorate::scenario::{Parameter, Scenario, find, from_json};
 use quorate::session::{Edit, FaultEdit, Open, Session};
 use quorate::sim::{Fault, FaultKind, Progress};
@@ -32,7 +32,7 @@ fn causes(summary: &RunSummary) -> Vec<&'static str> {
 }
 
 /// All that the narrator says, with a line for each stop.
-fn narration(document: Value) -> String {
+pub(super) fn narration(document: Value) -> String {
     let scenario = scenario(document);
     let run = finished(&scenario);
     let tale = Narration::of(&scenario, &[], false, &*run);
@@ -56,8 +56,7 @@ const fn crash(node: u8) -> FaultKind {
 }
 
 pub(super) fn bars(session: &Session) -> [VotesBar; 2] {
-    let round = session.what_changed().expect("a comparison").cause.round.clone().expect("a round");
-    round.bars
+    session.what_changed().expect("a comparison").cause.votes_bars.clone().expect("a round")
 }
 
 #[test]
@@ -256,7 +255,10 @@ fn a_fault_at_the_last_moment_of_a_large_run_is_named() {
     let text = narration(json!({"protocol": "raft", "nodes": 3, "duration": 20_000,
         "clients": [{"think": 5}, {"reads": 100, "start": 19_999, "retry": 1}],
         "faults": [{"partition": [["S1"], ["S2"]], "from": 20_000}]}));
-    assert_has(text.lines().last().expect("an ending"), "split into 3 parts, so there is no quorum");
+    assert_has(
+        text.lines().last().expect("an ending"),
+        "S1 and S3 are cut off from S2, so there is no quorum",
+    );
 }
 
 #[test]
@@ -277,15 +279,16 @@ fn a_cluster_without_a_quorum_is_stuck_with_manual_timers_too() {
 }
 
 #[test]
-fn an_edit_replaces_a_cause_that_is_still_being_computed() {
+fn an_edit_replaces_an_answer_that_is_still_being_computed() {
     let [mut hurried, mut patient] = [(); 2].map(|()| story("raft/in-both"));
     set(&mut patient, S1, 4);
     hurried.perform(Edit::Set(S1, 2).into()).expect("no refusal");
-    while !hurried.what_changed().is_some_and(|changed| changed.is_cause_pending) {
-        hurried.tick(0.0, || false);
-    }
+    hurried.tick(0.0, || false);
     set(&mut hurried, S1, 4);
-    assert_eq!((headline(&hurried), more(&hurried)), (headline(&patient), more(&patient)));
+    let answer = |session: &Session| {
+        (headline(session).to_owned(), more(session), votes_bars(session), time_bars(session))
+    };
+    assert_eq!(answer(&hurried), answer(&patient));
 }
 
 #[test]
@@ -422,14 +425,11 @@ fn a_slot_is_told_with_its_command() {
 fn a_heavy_node_is_missing_from_the_election_that_both_runs_have() {
     let mut session = story("raft/in-both");
     set(&mut session, S1, 4);
-    assert_eq!(
-        more(&session),
-        "S1 is down, so S3 has only 4 votes for “Election, term 2”, which now needs 5 instead of 3."
-    );
+    assert_eq!(more(&session), "S1 is down, so there is no quorum (votes reachable: 4, needed: 5).");
     let [original, edited] = bars(&session);
     assert_eq!(
-        (original.is_won, original.votes_needed, edited.is_won, edited.votes_needed),
-        (true, 3, false, 5)
+        (original.result, original.votes_needed, edited.result, edited.votes_needed),
+        (RoundResult::Won, Some(3), RoundResult::Abandoned, Some(5))
     );
     assert!(
         edited
@@ -446,59 +446,40 @@ fn a_heavy_node_is_missing_from_the_election_that_both_runs_have() {
 }
 
 #[test]
-fn another_chosen_value_is_traced_to_the_missing_promise_and_not_to_an_irrelevant_crash() {
+fn another_chosen_value_is_shown_with_the_missing_promise() {
     let mut session = story("paxos/adopts");
     add(&mut session, crash(2), 64, None);
     assert_eq!(headline(&session), "“b” is chosen instead of “a”.");
-    assert_has(&more(&session), "S3 is down, so this no longer happens: S2 must propose “a”");
-
-    add(&mut session, crash(4), 180, Some(190));
-    let scope = session.what_changed().and_then(|changed| changed.cause.scope.clone()).expect("a scope");
-    assert_eq!(scope.en, "Of your changes, it takes only the added crash of S3 to cause this.");
-    assert!(!more(&session).contains("S5"), "{}", more(&session));
+    let [original, edited] = votes_bars(&session);
+    assert!(edited.contains("down: S3") && !original.contains("down: S3"), "{original}\n{edited}");
 }
 
 #[test]
-fn a_harmless_fault_gets_its_margin() {
+fn a_harmless_fault_is_shown_with_the_votes_that_remain() {
     let mut session = story("raft/in-both");
     add(&mut session, crash(1), 800, None);
     assert_eq!(headline(&session), "The outcome is the same.");
-    assert_has(&more(&session), "4 of 5 votes remain, and a write needs 3");
+    let [_, edited] = votes_bars(&session);
+    assert!(edited.contains("3 of 5 ✓") && edited.contains("down: S2"), "{edited}");
 }
 
 #[test]
-fn a_saved_write_is_followed_to_the_next_primary() {
-    let mut session = story("primary-backup/split-brain");
-    set(&mut session, Parameter::Start(0), 480_000);
-    assert_has(
-        &more(&session),
-        "Now the partition begins later than 463 ms, so S1’s “Replicate b” reaches S4",
-    );
-}
-
-#[test]
-fn a_race_of_timers_is_neither_a_gain_nor_a_cost_but_longer_timeouts_are_a_cost() {
+fn a_longer_timeout_is_shown_in_two_time_bars() {
     let original = scenario(json!({"protocol": "raft", "nodes": 3, "duration": 1500, "clients": [],
         "by_hand": [{"timeout": "S1", "timer": "Election", "at": 5}], "faults": [{"crash": "S1", "from": 400}]}));
-    let outage = |session: &Session| {
-        let rows = session.what_changed().expect("a comparison").comparison.rows(Lang::En);
-        rows.into_iter().find(|row| row.label == "Longest outage")
-    };
-    let mut lucky = 0;
-    for from in [450, 500, 550, 600, 650, 700] {
-        let mut session = told(&original);
-        set(&mut session, Parameter::Start(0), from * 1_000);
-        assert!(outage(&session).is_none_or(|row| row.effect == ChangeEffect::Neither), "{from}");
-        lucky += usize::from(more(&session).starts_with("This may be luck"));
-    }
-    assert!(lucky > 0);
     let mut edited = original.clone();
     edited.settings =
         scenario(json!({"protocol": "raft", "nodes": 3, "settings": {"election": [600, 900]}})).settings;
     let mut session = Session::new(edited, None);
     session.apply(Open::MadeFrom(Box::new(original)));
     session.compute_to_completion();
-    assert_eq!(outage(&session).map(|row| row.effect), Some(ChangeEffect::Worse));
+    let changed = session.what_changed().expect("a comparison");
+    assert_eq!(changed.cause.edits.en, "You changed the setting “Election timeout”.");
+    let timeouts = changed.cause.time_bars.clone().expect("two bars").map(|bar| {
+        let parts = bar.expect("an outage").parts;
+        parts.iter().find(|part| part.setting == Some("election")).expect("a timeout").length().as_ms()
+    });
+    assert!(timeouts[0] <= 300.0 && timeouts[1] > 500.0, "{timeouts:?}");
 }
 
 #[test]
@@ -543,8 +524,7 @@ fn a_paused_holder_loses_the_lock_when_its_lease_expires() {
 }
 
 #[test]
-fn an_answer_is_short_and_its_bars_differ() {
-    let with_bars = std::sync::atomic::AtomicUsize::new(0);
+fn more_completed_requests_are_never_worse() {
     fuzz(150, any_run, |document, random| {
         let original = from_json(document).expect("a scenario");
         let mut changed: Value = serde_json::from_str(document).expect("JSON");
@@ -555,8 +535,6 @@ fn an_answer_is_short_and_its_bars_differ() {
         session.apply(Open::MadeFrom(Box::new(original)));
         session.compute_to_completion();
         let Some(answer) = session.what_changed() else { return };
-        let sentence = &answer.cause.sentence;
-        assert!(sentence.en.split_whitespace().count() <= 25 && !sentence.zh.contains('{'), "{sentence:?}");
         let completed = |run: &RunSummary| run.requests.iter().filter_map(|one| one.succeeded_at()).count();
         if completed(&answer.comparison.edited) > completed(&answer.comparison.original) {
             let mut rows = answer.comparison.rows(Lang::En).into_iter();
@@ -565,12 +543,7 @@ fn an_answer_is_short_and_its_bars_differ() {
                 "{changed}"
             );
         }
-        if let Some([before, now]) = answer.cause.round.as_ref().map(|round| &round.bars) {
-            assert_ne!(before.is_won, now.is_won, "{changed}");
-            with_bars.fetch_add(1, std::sync::atomic::Ordering::Relaxed);
-        }
     });
-    assert!(with_bars.into_inner() > 3);
 }
 
 #[test]
@@ -581,12 +554,7 @@ fn a_heavy_leader_keeps_committing_on_the_cut_off_side() {
         reply(&session),
         "S1 and S2 now keep committing while they are cut off. The cost: the cluster tolerates 1 crash instead of 2."
     );
-    assert!(
-        more(&session).starts_with("With 4 of 7 votes, S1 and S2 can now complete"),
-        "{}",
-        more(&session)
-    );
     let [original, edited] = bars(&session);
-    assert_eq!([&original.summary.en, &edited.summary.en], ["2 of 5 ✗", "4 of 7 ✓"]);
+    assert_eq!([original.summary(Lang::En), edited.summary(Lang::En)], ["2 of 5 ✗", "4 of 7 ✓"]);
     assert_eq!(session.frame().at, edited.period.1, "the picture shows the deciding moment");
 }

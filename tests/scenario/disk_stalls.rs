@@ -96,7 +96,7 @@ fn a_stall_survives_dragging_and_a_link_and_is_named_as_the_cause() {
     session.compute_to_completion();
     let (linked, _) = from_link(&to_link(session.scenario(), None)).expect("a link").expect("a scenario");
     assert_eq!(linked, pair(0, &[stall("S2", 150, 750)]));
-    assert_has(&session.what_changed().expect("a comparison").cause.sentence.en, "stalled disk");
+    assert_has(&super::answers::time_bars(&session)[1], "stalled disk");
 }
 
 #[test]
@@ -109,11 +109,7 @@ fn a_round_that_waits_equally_long_in_both_runs_is_not_shown() {
     session.apply(FaultEdit::Set(1, moved));
     session.compute_to_completion();
     let changed = session.what_changed().expect("a comparison");
-    assert_eq!(changed.cause.round, None, "two bars with the same result explain nothing");
-    assert_has(
-        &changed.cause.sentence.en,
-        "the disk on S2 stalls later, which moves the start of the outage",
-    );
+    assert_eq!(changed.cause.votes_bars, None, "two bars with the same result explain nothing");
 }
 
 #[test]

@@ -11,6 +11,7 @@ mod claims;
 mod disk_stalls;
 mod documents;
 mod elections;
+mod evidence;
 mod fault_variants;
 mod fields;
 mod figure_words;

@@ -1,6 +1,5 @@
 //! Setting weights, thresholds and times of faults in a session, and what is said about it.
 
-use super::answers::more;
 use crate::support::session::Apply;
 use quorate::model::{Lang, NodeId, Time};
 use quorate::scenario::{GalleryTour, Parameter, Scenario, View, find, from_json, from_link, to_link};
@@ -292,11 +291,8 @@ fn steps_of_the_same_votes_are_compared_with_the_run_before_the_first() {
 fn a_moved_fault_is_shown_while_the_request_that_it_meets_is_the_latest() {
     let mut session = in_both();
     set(&mut session, Parameter::Start(1), 211_000);
-    assert!(
-        more(&session).starts_with("S1 crashes when it has 1 of the 3 votes that it needs for “Append b"),
-        "{}",
-        more(&session)
-    );
+    let [_, edited] = super::answers::time_bars(&session);
+    assert!(edited.contains("timeout"), "{edited}");
     assert!((Time::ms(211)..Time::ms(300)).contains(&session.frame().at));
     let mut session = told(find("two-phase-commit/both-or-neither").expect("a scenario"));
     set(&mut session, Parameter::Start(0), 335_000);

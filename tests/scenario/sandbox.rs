@@ -181,7 +181,7 @@ fn a_what_if_is_compared_past_the_playhead_and_keeps_the_live_actions_in_both_ru
         (changed.edits.len(), changed.comparison.original.end, changed.comparison.edited.end),
         (1, now + Span::ms(2_000), now + Span::ms(2_000))
     );
-    assert!(changed.cause.round.is_some() && !session.playback().playing && session.frame().at == now);
+    assert!(changed.cause.votes_bars.is_some() && !session.playback().playing && session.frame().at == now);
     session.apply(Playback::Play);
     play(&mut session, 500);
     assert!(session.what_changed().is_none());

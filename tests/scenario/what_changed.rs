@@ -1,6 +1,6 @@
 //! An edited run is compared with its original, and its edits can be taken back one by one.
 
-use super::answers::{more, row, story};
+use super::answers::{more, row, story, votes_bars};
 use super::parameters::{S1, headline, reply, set, told};
 use crate::support::session::Apply;
 use quorate::catalogue::{self, PROTOCOLS};
@@ -47,7 +47,7 @@ fn a_setting_that_saves_a_write_by_refusing_all_is_reported_with_both_and_has_a_
             .starts_with("S1 rejects the write because the ISR has only 2 members and the minimum is 3.")
     );
     assert_eq!(row(&session, "Succeeded on first try").expect("requests"), ["1 of 2", "0 of 2"]);
-    assert_eq!(session.frame().at, Time::ms(651));
+    assert_eq!(session.frame().at, Time::ms(652));
     let scenario = session.scenario_for_sweep();
     let mut search = RangeSearch::new(&scenario, min_isr, min_isr.range(&scenario).expect("a range"), 400)
         .expect("a search");
@@ -60,7 +60,7 @@ fn a_setting_that_saves_a_write_by_refusing_all_is_reported_with_both_and_has_a_
 fn a_heavy_node_stops_the_cluster_while_it_is_down() {
     let mut session = story("raft/in-both");
     set(&mut session, S1, 4);
-    assert_eq!(headline(&session), "Writes now stop while S1 is down.");
+    assert_eq!(headline(&session), "The outage lasts 556 ms instead of 188 ms.");
     assert_eq!(row(&session, "Longest outage").expect("an outage"), ["188 ms", "556 ms"]);
     assert!((Time::ms(330)..Time::ms(700)).contains(&session.frame().at));
 }
@@ -212,11 +212,7 @@ fn a_read_that_returns_another_value_is_not_the_same_outcome() {
 }
 
 #[test]
-fn the_reason_names_the_fault_that_was_edited() {
-    let mut session = story("three-phase-commit/nobody-waits");
-    edit(&mut session, FaultEdit::crash(NodeId(1)));
-    assert!(more(&session).contains("S2 is down"), "{} {}", headline(&session), more(&session));
-
+fn a_read_that_meets_a_longer_partition_is_shown_without_the_cut_off_replica() {
     let mut session = story("version-store/siblings");
     set(&mut session, Parameter::End(0), 724_000);
     assert!(
@@ -224,12 +220,8 @@ fn the_reason_names_the_fault_that_was_edited() {
         "{}",
         headline(&session)
     );
-    assert!(
-        more(&session)
-            .starts_with("Now the partition heals later than 601 ms, so S3’s “Read x” does not reach S1."),
-        "{}",
-        more(&session)
-    );
+    let [original, edited] = votes_bars(&session);
+    assert!(edited.contains("cut off: S1") && !original.contains("cut off"), "{original}\n{edited}");
 }
 
 #[test]

@@ -5,7 +5,7 @@ use crate::platform::dom;
 use crate::timeline::manual_actions::describe_manual_action;
 use crate::words::field_label;
 use quorate::model::{Lang, SettingValue, said};
-use quorate::scenario::{EDITABLE_FIELDS, Scenario, ScenarioDifference};
+use quorate::scenario::{Scenario, ScenarioDifference};
 use quorate::session::{History, Session, WhatChanged};
 
 use quorate::wording;
@@ -88,10 +88,6 @@ fn describe_edit(
         ScenarioDifference::ManualAction(indices) => item(indices, &|scenario, index| {
             describe_manual_action(host, &scenario.manual_actions[index], spec, lang)
         }),
-        ScenarioDifference::Field(name) => said!(
-            lang,
-            "Changed: {what}",
-            what = if EDITABLE_FIELDS.contains(&name) { field_label(name).get(lang) } else { name }
-        ),
+        ScenarioDifference::Field(name) => said!(lang, "Changed: {what}", what = field_label(name, lang)),
     }
 }

@@ -1,10 +1,13 @@
-//! Shows the effect of the user's edits below the headline: the round that decided it, and its cost. On request, it also
+//! Shows the effect of the user's edits below the headline: its bars, and its cost. On request, it also
 //! shows a table that compares the edited run with the original, and the list of edits.
 
 quorate::model::translations!(crate::changes);
 
 mod edits;
 mod round;
+mod time_bars;
+
+pub(crate) use time_bars::render_time_bars;
 
 use crate::host::{Host, PanelProps};
 use crate::platform::dom;
@@ -16,20 +19,21 @@ use quorate::wording::ChangeRow;
 use yew::prelude::*;
 
 const TITLE: Text = text!("What changed");
+const RUN_NAMES: [Text; 2] = [text!("Original"), text!("Yours")];
 const TABLE_ID: &str = "all-changes";
 
-/// Explains why the edited run differs from the original. If the runs do not differ and the reason is unknown, suggests
-/// a value that would change the outcome.
+/// Names the edits, and gives the reason for the headline. If the runs do not differ, suggests a value that would change
+/// the outcome.
 pub(crate) fn describe_cause(host: &Host, lang: Lang) -> String {
     let Some(changed) = host.read(|session| session.what_changed().cloned()) else { return String::new() };
-    let cause = match changed.cause.sentence.get(lang) {
-        "" if changed.comparison.is_same() => suggest_different_outcome(host, lang).unwrap_or_default(),
-        sentence => sentence.to_owned(),
-    };
-    match changed.edited.describe_final_slow_heartbeat(Some(&changed.original)) {
-        Some(heartbeat) => [heartbeat.get(lang), &cause].join(lang.marks().space).trim_end().to_owned(),
-        None => cause,
-    }
+    let heartbeat = changed.edited.describe_final_slow_heartbeat(Some(&changed.original));
+    let sentences = [
+        Some(changed.cause.edits.get(lang).to_owned()),
+        changed.cause.reason.as_ref().map(|reason| reason.sentence(lang)),
+        heartbeat.map(|text| text.get(lang).to_owned()),
+        changed.comparison.is_same().then(|| suggest_different_outcome(host, lang)).flatten(),
+    ];
+    Vec::from_iter(sentences.into_iter().flatten()).join(lang.marks().space)
 }
 
 pub(crate) fn render_table(panel: &PanelProps) -> Html {
@@ -44,7 +48,7 @@ pub(crate) fn render_panel(panel: &PanelProps) -> Html {
     };
     html! {
         <div class={classes!("changes-panel", changed.is_failing_or_unsafe.then_some("broken"))}>
-            <div role="status" aria-atomic="true" aria-busy={changed.is_cause_pending.to_string()}>
+            <div role="status" aria-atomic="true">
                 <b>{ crate::words::with_non_breaking_spaces(&host.apply_names(changed.headline.get(lang))) }</b>
                 <p>{ host.apply_names(&describe_cause(host, lang)) }</p>
             </div>
@@ -53,7 +57,7 @@ pub(crate) fn render_panel(panel: &PanelProps) -> Html {
     }
 }
 
-/// The deciding round, the cost, and the folded table.
+/// The bars, the cost, and the folded table.
 #[component]
 fn ChangesTable(PanelProps { host, lang, .. }: &PanelProps) -> Html {
     let lang = *lang;
@@ -65,7 +69,6 @@ fn ChangesTable(PanelProps { host, lang, .. }: &PanelProps) -> Html {
         let (class, effect) = match row.effect {
             ChangeEffect::Better => ("better", text!("better").get(lang)),
             ChangeEffect::Worse => ("worse", text!("worse").get(lang)),
-            ChangeEffect::Neither if row.is_luck => ("other", text!("luck").get(lang)),
             ChangeEffect::Neither => ("other", ""),
         };
         html! {
@@ -73,7 +76,7 @@ fn ChangesTable(PanelProps { host, lang, .. }: &PanelProps) -> Html {
                 <th scope="row">{ row.label }</th>
                 <td>{ original }</td>
                 <td><b>{ edited }</b></td>
-                <td title={row.is_luck.then(|| text!("The difference disappears with other seeds.").get(lang))}>{ effect }</td>
+                <td>{ effect }</td>
             </tr>
         }
     };
@@ -90,22 +93,21 @@ fn ChangesTable(PanelProps { host, lang, .. }: &PanelProps) -> Html {
         let [end, length] = [ahead.end.0, (ahead.end - ahead.start).0].map(crate::words::format_span);
         html! { <p>{ said!(lang, "Compared up to {end}, including {length} not yet played.", end, length) }</p> }
     });
+    // Where the page has a time bar, the two bars take its place.
+    let time_bars = changed.cause.time_bars.as_ref().filter(|_| !host.has_time_bar());
     html! {
         <div class="changes-table">
-            <div class="deciding-room" aria-busy={changed.is_cause_pending.to_string()}>
-                { for round::render_deciding_round(host, &changed, lang) }
-            </div>
-            <div>
-                { for changed.cause.scope.iter().map(|scope| html! { <p>{ host.apply_names(scope.get(lang)) }</p> }).chain(cost).chain(period) }
-            </div>
+            <div>{ changed.cause.votes_bars.as_ref().map(|bars| round::render_votes_bars(host, bars, lang)) }</div>
+            <div>{ time_bars.map(|bars| render_time_bars(host, bars, lang)) }</div>
+            <div>{ cost }{ period }</div>
             <details id={TABLE_ID} ontoggle={|_| dom::scroll_into_view(TABLE_ID)}>
                 <summary>{ text!("All changes").get(lang) }</summary>
                 <table aria-label={TITLE.get(lang)} hidden={rows.is_empty()}>
                     <thead>
                         <tr>
                             <th scope="col">{ TITLE.get(lang) }</th>
-                            <th scope="col">{ text!("Original").get(lang) }</th>
-                            <th scope="col">{ text!("Yours").get(lang) }</th>
+                            <th scope="col">{ RUN_NAMES[0].get(lang) }</th>
+                            <th scope="col">{ RUN_NAMES[1].get(lang) }</th>
                             <td></td>
                         </tr>
                     </thead>

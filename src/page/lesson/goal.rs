@@ -93,7 +93,7 @@ pub(super) fn GoalEditor(props: &GoalEditorProps) -> Html {
         });
         html! {
             <li key={field}>
-                <label><input type="checkbox" checked={is_allowed} disabled={is_needed} {onchange} />{ field_label(field).get(lang) }</label>
+                <label><input type="checkbox" checked={is_allowed} disabled={is_needed} {onchange} />{ field_label(field, lang) }</label>
             </li>
         }
     });

@@ -2,7 +2,7 @@
 //! link to a what-if. This module is loaded lazily.
 
 use crate::controls::{Slider, SliderScale};
-use crate::host::PanelProps;
+use crate::host::{Host, PanelProps};
 use quorate::model::{Lang, OutageCause, Text, said};
 use quorate::scenario::NetworkCondition;
 use quorate::session::{Command, Edit, VotesEdit};
@@ -19,7 +19,7 @@ const SLIDERS: [(NetworkCondition, Text, &str, u64); 2] = [
     (NetworkCondition::Loss, text!("Message loss"), "%", 5),
 ];
 
-fn render_spare_crashes(status: &LiveStatus, lang: Lang) -> Html {
+fn render_spare_crashes(host: &Host, status: &LiveStatus, lang: Lang) -> Html {
     let earlier = status.earlier_figures.and_then(|own| own.spare_crashes);
     // A quorum that is too slow to elect a leader survives nothing.
     let now = status.facts.figures.spare_crashes.filter(|_| status.facts.network_cause.is_none());
@@ -44,7 +44,9 @@ fn render_spare_crashes(status: &LiveStatus, lang: Lang) -> Html {
     };
     let earlier =
         earlier.filter(|value| now != Some(*value)).map(|value| said!(lang, "(was {value})", value));
-    html! { <div class={tone}><dt>{ text!("Still survives").get(lang) }</dt><dd><b>{ value }</b>{ " " }<small>{ earlier }</small></dd></div> }
+    let essential = now.and(status.facts.figures.essential_node);
+    let note = earlier.or(essential.map(|node| said!(lang, "(needs {node})", node = host.node_name(node))));
+    html! { <div class={tone}><dt>{ text!("Still survives").get(lang) }</dt><dd><b>{ value }</b>{ " " }<small>{ note }</small></dd></div> }
 }
 
 fn render_elections(ElectionCount { total, needless }: ElectionCount, lang: Lang) -> Html {
@@ -57,7 +59,7 @@ pub(crate) fn render_conditions(props @ PanelProps { host, lang, .. }: &PanelPro
     let figures = host.read(|session| {
         let status = session.status().filter(|_| !session.scenario().clients.is_empty())?;
         let has_quorums = session.are_votes_live() && !session.scenario().thresholds.is_empty();
-        has_quorums.then(|| render_spare_crashes(status, lang))
+        has_quorums.then(|| render_spare_crashes(host, status, lang))
     });
     let elections = host.read(|session| Some(render_elections(session.status()?.facts.elections?, lang)));
     let slider = |(condition, name, unit, step): (NetworkCondition, Text, &str, u64)| {

@@ -64,17 +64,17 @@ pub(crate) fn render_panel(props: &PanelProps) -> Html {
     let (host, lang) = (&props.host, props.lang);
     let StatusPanelContents { headline, detail, is_alarming } =
         host.read(|session| StatusPanelContents::from_session(host, session, lang));
-    let is_pending = host.read(|session| session.what_changed().map(|changed| changed.is_cause_pending));
+    let is_answer = host.read(|session| session.what_changed().is_some());
     let tied = |text: &str| host.read(|session| render_linked_caption(text, session.focused(), lang));
     html! {
         <>
-            <div class={classes!("say-words", is_alarming.then_some("broken"), (headline.len() > LONG_HEADLINE_BYTES).then_some("long"), is_pending.map_or("status", |_| "answer"))}>
-                <div role="status" aria-live="polite" aria-atomic="true" aria-busy={is_pending.unwrap_or(false).to_string()}>
+            <div class={classes!("say-words", is_alarming.then_some("broken"), (headline.len() > LONG_HEADLINE_BYTES).then_some("long"), if is_answer { "answer" } else { "status" })}>
+                <div role="status" aria-live="polite" aria-atomic="true">
                     <h2>{ tied(&with_non_breaking_spaces(&headline)) }</h2>
-                    if is_pending.is_none() { <p>{ tied(&detail) }</p> }
+                    if !is_answer { <p>{ tied(&detail) }</p> }
                 </div>
             </div>
-            if is_pending.is_some() {
+            if is_answer {
                 // The cause comes last, because after several faults it is long enough to push the table out of sight.
                 if !host.read(Session::is_presented) { { host.render_changes_table(props) } }
                 <p class="cause" aria-live="polite">{ tied(&detail) }</p>

@@ -11,7 +11,7 @@ use yew::prelude::*;
 /// Returns a localised list of the scenario fields that the goal lets the user edit.
 pub(crate) fn describe_editable_fields(session: &Session, lang: Lang) -> String {
     let fields = session.trial().into_iter().flat_map(|(goal, _)| goal.solution.fields());
-    let words: Vec<&str> = fields.map(|field| field_label(field).get(lang)).collect();
+    let words: Vec<String> = fields.map(|field| field_label(field, lang)).collect();
     words.join(lang.marks().list)
 }
 

@@ -402,7 +402,7 @@ fn render_caption(props: &WatchViewProps, snapshot: &WatchSnapshot, next: Option
     html! {
         <>
             <div class={classes!("say-words", broken, long, past_words, headlined.map(|_| "answer"))}>
-                <div role="status" aria-live="polite" aria-atomic="true" aria-busy={headlined.is_some_and(|changed| changed.is_cause_pending).to_string()}>
+                <div role="status" aria-live="polite" aria-atomic="true">
                     <h2>{ tied(&words::with_non_breaking_spaces(&caption.text)) }</h2>
                     <p>{ tied(&caption.small) }</p>
                     if is_own_question { { host.render_earlier_answer(&props.panel) } }

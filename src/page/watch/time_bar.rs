@@ -33,7 +33,11 @@ pub(crate) fn TimeBarView(PanelProps { host, lang, .. }: &PanelProps) -> Html {
     });
     let (shown, key) = &*last.borrow();
     let range = use_outage_range(host, key.clone());
-    let contents = shown.as_ref().map(|shown| render_bar(host, shown, range, *lang));
+    let answer = host.read(|session| session.what_changed_for_time_bar().cloned());
+    let contents = match answer.as_ref().and_then(|answer| answer.cause.time_bars.as_ref()) {
+        Some(bars) => Some(crate::changes::render_time_bars(host, bars, *lang)),
+        None => shown.as_ref().map(|shown| render_bar(host, shown, range, *lang)),
+    };
     html! { <div role="group" aria-label={words::TIME_BAR.get(*lang)}>{ contents }</div> }
 }
 

@@ -36,29 +36,6 @@ pub(crate) fn intro_story_title(scenario: &Scenario, lang: Lang) -> Option<Strin
     is_minute.then(|| localize(super::IN_A_MINUTE, lang, &[("protocol", scenario.spec().name.get(lang))]))
 }
 
-/// Returns the display name of a scenario field.
-pub(crate) fn field_label(field: &str) -> Text {
-    match field {
-        "weights" => super::FIELD_WEIGHTS,
-        "thresholds" => super::FIELD_THRESHOLDS,
-        "faults" => super::FIELD_FAULTS,
-        "by_hand" => super::FIELD_HANDS,
-        "settings" => super::FIELD_SETTINGS,
-        "flaws" => super::FIELD_FLAWS,
-        "network" => super::FIELD_NETWORK,
-        "clients" => super::FIELD_CLIENTS,
-        "seed" => super::FIELD_SEED,
-        "duration" => super::FIELD_DURATION,
-        "disk" => super::FIELD_DISK,
-        "clocks" => super::FIELD_CLOCKS,
-        "logs" => super::FIELD_LOGS,
-        "state" => super::FIELD_STATE,
-        "quorums" => super::FIELD_QUORUMS,
-        "script" => super::FIELD_SCRIPT,
-        _ => super::FIELD_TIMERS,
-    }
-}
-
 /// Returns the label of a fault variant, such as a clean shutdown, or `None` for a plain fault.
 pub(crate) const fn fault_variant_label(kind: &FaultKind) -> Option<Text> {
     match kind.shutdown() {

@@ -1,15 +1,18 @@
 //! Finds why an acknowledged write is lost: which nodes receive it, and which node takes over without it.
 
-use super::reason::{LostWrite, Obstacle};
+use super::reason::{Reason, so};
 use super::run::RunExplainer;
-use crate::model::{ArgKind, NodeSet, Packed as _, Time};
+use super::votes::Obstacle;
+use crate::model::{ArgKind, NodeId, NodeSet, Packed as _, Time, said};
 use crate::rounds::{MessageRole, Round, RoundMessage};
+use crate::scenario::LocalizedText;
 use crate::sim::FaultKind;
 use crate::verdict::RequestSummary;
+use crate::wording::{self, fault, join_clauses, listed_with_and};
 
 impl RunExplainer<'_> {
-    /// Returns how a write is lost, or `None` if no later leader lacks it.
-    pub(crate) fn lost_write(&self, write: &RequestSummary) -> Option<LostWrite> {
+    /// Returns the later leader that lacks a write, and how the write is lost.
+    pub(crate) fn lost_write(&self, write: &RequestSummary) -> Option<(NodeId, Reason)> {
         let (called, (at, source, _)) = (write.operation.called, write.operation.returned?);
         let reading = self.read_rounds(called, self.summary.end);
         let own = reading.all.rounds.iter().filter(|round| {
@@ -25,11 +28,12 @@ impl RunExplainer<'_> {
                 messages.iter().filter(|one| one.role == MessageRole::Refusal).filter_map(|one| one.request);
             refusals.any(|index| reading.all.messages[index].send_record == request.send_record)
         };
+        let stored = messages
+            .iter()
+            .filter(|one| one.role == MessageRole::Request && self.arrives(one) && !is_refused(one));
         let holders_at = |at: Time| -> NodeSet {
-            let stored = messages
-                .iter()
-                .filter(|one| one.role == MessageRole::Request && self.arrives(one) && !is_refused(one));
             stored
+                .clone()
                 .filter(|one| one.end_record.is_some_and(|end| self.record_time(end) <= at))
                 .map(|one| one.to)
                 .chain([source])
@@ -60,7 +64,7 @@ impl RunExplainer<'_> {
             .or_else(|| later.find(|leader| erasing_crash(leader.node, leader.from.0).is_some()))?;
         let (node, (taken_over, event)) = (successor.node, successor.from);
         let holders = holders_at(taken_over.max(at));
-        let fault = match holders.contains(node) {
+        let barrier = match holders.contains(node) {
             true => Some(erasing_crash(node, taken_over)?),
             false => {
                 let lost = messages
@@ -79,11 +83,38 @@ impl RunExplainer<'_> {
         let electors = election.round_won_in_event(event).map(|round| election.counted_voters(round));
         let electors = electors.filter(|electors| !electors.is_empty() && electors.and(holders).is_empty());
         // A message that is still on its way to another node reaches that node all the same.
-        let holders = holders_at(self.summary.end)
+        let holders: NodeSet = holders_at(self.summary.end)
             .iter()
             .filter(|own| *own != node || holders.contains(node))
             .collect();
-        Some(LostWrite { write: *write, holders, successor: node, electors, fault })
+        let clause = LocalizedText::each(|lang| {
+            let (write, nodes) = (wording::request(write, lang), |nodes| listed_with_and(nodes, lang));
+            if let Some(crash) = barrier.filter(|_| holders.contains(node)) {
+                let event = fault::transition(crash.kind, true, lang);
+                return said!(
+                    lang,
+                    "{event} and loses its copy of {write}, and then takes over without it",
+                    event,
+                    write
+                );
+            }
+            let stored = said!(
+                lang,
+                "{write} is acknowledged but reaches only {holders}",
+                write,
+                holders = nodes(holders)
+            );
+            let takeover = match electors.map(nodes) {
+                Some(electors) => said!(lang, "{node} is elected without it by {electors}", node, electors),
+                None => said!(lang, "{node} takes over without it", node),
+            };
+            let state = barrier.map(|own| fault::state(own.kind, lang));
+            so(state.as_slice(), join_clauses(&[stored, takeover], lang), lang)
+        });
+        let reply = self.cluster.history().events(write.operation.command.request)?.reply?;
+        let arrivals = stored.clone().filter(|one| holders.contains(one.to)).filter_map(|one| one.end_record);
+        let records = self.records_of(reply).take(1).chain(arrivals).chain(self.records_of(event));
+        Some((node, self.cite(records, barrier.as_slice(), clause)))
     }
 
     /// Returns whether the request of a round carries the value of `write`.

@@ -1,86 +1,101 @@
-//! Finds the cause of a finding, such as an outage or a lost write, as typed facts. Words come last.
+//! Reads the evidence for a finding, such as an outage or a lost write, from the runs that the user can see.
 //!
-//! A fault is blamed only if it blocks or delays a message that was needed, or stops a node that was needed. If no rule
-//! applies, there is no cause, because a missing sentence is better than a mere circumstance.
+//! Nothing here infers what would have happened otherwise. A [`Reason`] cites the records that make it true, and the bars
+//! are measured. If there is no such evidence, there is no sentence.
 //!
 //! | What | File |
 //! |---|---|
-//! | the facts, and their sentences | `reason`, `sentences` |
+//! | a reason, its evidence, and the check that it must pass | `reason` |
 //! | the faults and steps of a run; the missing votes of a round | `run`; `votes` |
-//! | one run: an outage, a request, a lost write, a lease, an average | `outage`, `request`, `lost_write`, `lease`, `averaging` |
-//! | what the quorum rules tolerate | `rules` |
-//! | two runs: the first round that only one of them wins, and its votes bars | `pair`, `bar` |
-//! | two runs: the time at which a moved fault flips the finding, and where the runs part | `boundary` |
-//! | which of these explains an edit; why an edit makes no difference; the reruns that this needs | `edit`; `unchanged`; `inquiry` |
-//! | rounds that figures, the narrator and the live panel mention | `notable` |
+//! | the reasons for an outage and a lost write; what the quorum rules allow | `outage`, `lost_write`; `rules` |
+//! | two runs: the edits in words, two votes bars, two time bars | `edits`, `votes_bar`, `time_bars` |
+//! | rounds and steps that figures, the narrator and the live panel mention | `notable` |
 
 crate::model::translations!(crate::cause);
 
-mod averaging;
-mod bar;
-mod boundary;
-mod edit;
-mod inquiry;
-mod lease;
+mod edits;
 mod lost_write;
 mod notable;
 mod outage;
-mod pair;
 mod reason;
-mod request;
 mod rules;
 mod run;
-mod sentences;
-mod unchanged;
+mod time_bars;
 mod votes;
+mod votes_bar;
 
-pub use bar::{DecidingRound, VoterSegment, VotesBar};
-pub(crate) use inquiry::{ComparedScenarios, analyse_edit};
 pub(crate) use notable::closest_failed_round;
-pub(crate) use reason::Reason;
+pub use reason::Reason;
 pub(crate) use run::RunExplainer;
+pub use votes_bar::{VoterSegment, VotesBar};
 
-use crate::explain::{Period, RunComparison};
+use crate::critical_path::TimeBar;
+use crate::explain::{Period, RunComparison, Subject};
 use crate::model::Time;
-use crate::scenario::{LocalizedText, Scenario};
-use crate::sim::SimulatedRun;
+use crate::scenario::{LocalizedText, Scenario, ScenarioDifference};
+use crate::sim::{RecordKind, SimulatedRun};
 use crate::verdict::RunSummary;
 use std::cell::RefCell;
 
-/// Why an edit has its main effect. The texts contain node IDs, so pass them through [`crate::model::Names::apply`].
-#[derive(Clone, Debug, Default, PartialEq)]
+/// What goes with the headline of an edit. The texts contain node IDs, so pass them through
+/// [`crate::model::Names::apply`].
+#[derive(Clone, Debug, PartialEq)]
 pub struct Cause {
-    /// One sentence of at most 25 words in English. It is empty if no cause was found.
-    pub sentence: LocalizedText,
-    /// Names the edits that the sentence is about, if the others do not matter.
-    pub scope: Option<LocalizedText>,
-    /// The round that the sentence is about, if only one of the runs wins it.
-    pub round: Option<DecidingRound>,
-    /// The time at which the edited run shows the cause, if it is a single event.
-    pub moment: Option<Time>,
+    /// The sentences that name the user's edits.
+    pub edits: LocalizedText,
+    /// The evidence for the headline or else for the cost, if the edited run has any that the original lacks.
+    pub reason: Option<Reason>,
+    /// A voting round of the original run, and the round of the edited run that corresponds to it.
+    pub votes_bars: Option<[VotesBar; 2]>,
+    /// An outage or a request of the original run, and what corresponds to it in the edited run. A run without clients
+    /// may have nothing that does.
+    pub time_bars: Option<[Option<TimeBar>; 2]>,
+    /// The time in the edited run that best shows the headline.
+    pub moment: Time,
 }
 
 impl Cause {
-    /// Explains a comparison from the edited run alone, for when rerunning the original would take too long.
-    pub(crate) fn from_edited_run(
+    /// Reads the evidence for a comparison. `original` is `None` if that run is too large to keep.
+    pub(crate) fn new(
         comparison: &RunComparison,
-        scenario: &Scenario,
-        run: &dyn SimulatedRun,
+        (unedited, edits): (&Scenario, &[ScenarioDifference]),
+        original: Option<&RunExplainer<'_>>,
+        edited: &RunExplainer<'_>,
     ) -> Self {
-        let focus = comparison.focus().filter(|focus| !focus.is_of_original);
-        let reason = focus.and_then(|focus| RunExplainer::new(scenario, run).reason_for(&focus.subject));
+        let [focus, cost] = comparison.subjects();
+        let mut own = focus.iter().chain(&cost).filter(|focus| !focus.is_of_original);
+        let changes_votes =
+            |edit: &ScenarioDifference| edits::changes_votes(*edit, unedited, edited.scenario);
+        let runs = original.map(|original| [original, edited]);
+        let is_about_votes = edits.iter().any(changes_votes);
+        let (votes_bars, decided_at) = runs
+            .filter(|_| is_about_votes || !comparison.is_about_time())
+            .and_then(|runs| votes_bar::pair_rounds(runs, focus.as_ref(), is_about_votes))
+            .unzip();
+        let reason = own.find_map(|focus| {
+            let reason = edited.checked_reason(&focus.subject, original)?;
+            // The time bars show the course of an outage that ends. A sentence only adds which nodes are missing.
+            let is_passing = matches!(focus.subject, Subject::Outage(period) if !period.is_lasting || !edited.summary.is_stuck());
+            let cites_only_faults = reason.evidence.iter().all(|index| edited.record(*index).kind == RecordKind::Fault);
+            (!is_passing || cites_only_faults).then_some(reason)
+        });
         Self {
-            sentence: reason.and_then(|reason| reason.short_sentence()).unwrap_or_default(),
-            ..Self::default()
+            edits: LocalizedText::each(|lang| edits::describe(edits, unedited, edited.scenario, lang)),
+            reason,
+            votes_bars,
+            time_bars: runs
+                .filter(|_| comparison.is_about_time() || !edits.iter().all(changes_votes))
+                .and_then(|runs| time_bars::pair_intervals(runs, focus.as_ref(), comparison)),
+            moment: decided_at.flatten().unwrap_or_else(|| comparison.moment()),
         }
     }
 }
 
-/// The causes that have been found for the outages of a run.
+/// The reasons that have been found for the outages of a run.
 #[derive(Default)]
 struct OutageReasonCache(RefCell<Vec<(Period, Option<Reason>)>>);
 
-/// Returns the cause of the outage that a finished run has at time `at`. The result is cached with the run.
+/// Returns the reason for the outage that a finished run has at time `at`. The result is cached with the run.
 pub(crate) fn outage_reason(scenario: &Scenario, run: &dyn SimulatedRun, at: Time) -> Option<Reason> {
     let summary = RunSummary::if_finished(run)?;
     let outage = summary.outages.iter().find(|outage| outage.covers(at))?;
@@ -89,10 +104,7 @@ pub(crate) fn outage_reason(scenario: &Scenario, run: &dyn SimulatedRun, at: Tim
     let known = run.memo()?.get_or_insert_with(OutageReasonCache::default);
     let mut known = known.0.borrow_mut();
     if known.iter().all(|(own, _)| *own != period) {
-        known.push((period, RunExplainer::new(scenario, run).outage_reason(&period)));
+        known.push((period, RunExplainer::new(scenario, run).checked_reason(&Subject::Outage(period), None)));
     }
     known.iter().find(|(own, _)| *own == period)?.1.clone()
 }
-
-#[cfg(test)]
-mod tests;

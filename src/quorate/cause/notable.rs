@@ -1,14 +1,13 @@
-//! Finds the rounds that figures, the narrator and the live panel mention.
+//! Finds the rounds and steps that figures, the narrator and the live panel mention.
 
-use super::reason::Wait;
 use super::run::RunExplainer;
-use crate::model::{NodeId, NodeSet, Time};
+use crate::model::{NodeId, NodeSet, NoticeLevel, Span, Time};
 use crate::rounds::{Round, RoundResult};
 use crate::scenario::{LocalizedText, Scenario};
-use crate::sim::SimulatedRun;
-use crate::verdict::{RequestSummary, RunResult};
+use crate::sim::{RecordFilter, SimulatedRun};
+use crate::verdict::{ImpairmentKind, RequestSummary, RunResult};
 use crate::view::sequence::window;
-use crate::wording::votes;
+use crate::wording::{ms, votes};
 
 /// The maximum number of trace records that a live run reads, so that the cost does not depend on the length of an outage.
 const LIVE_RECORDS_MAX: usize = 1_000;
@@ -22,11 +21,52 @@ pub(crate) struct SplitVote {
     pub at: Time,
 }
 
+/// The time that a round waits for the voter that completes its quorum.
+pub(crate) struct Wait {
+    pub voter: NodeId,
+    pub length: Span,
+    pub clause: LocalizedText,
+}
+
 impl RunExplainer<'_> {
     /// Finds the longest round that the responding node runs while `request` is pending.
     pub(crate) fn longest_quorum_wait(&self, request: &RequestSummary) -> Option<Wait> {
         let (from, (until, node, _)) = (request.operation.called, request.operation.returned?);
-        self.read_rounds(from, until).longest_wait(from, NodeSet::only(node))
+        let reading = self.read_rounds(from, until);
+        let length = |round: &Round| reading.period(round).1 - reading.period(round).0;
+        let won = reading.all.rounds.iter().filter(|round| {
+            round.is_won() && reading.period(round).0 >= from && round.requesters.contains(node)
+        });
+        let round = won.max_by_key(|round| length(round))?;
+        let tally = round.tally()?;
+        let votes = reading.messages(round).filter(|one| one.is_counted && one.to == tally.node);
+        let voter = votes.max_by_key(|one| one.end_record).filter(|last| last.from != tally.node)?.from;
+        let has_threshold = self.scenario.quorums.is_none() && self.scenario.changes.is_empty();
+        let (count, length) =
+            (has_threshold.then_some((tally.count.needed, tally.count.total)), length(round));
+        let clause = LocalizedText::each(|lang| votes::wait(tally.node, voter, ms(length), count, lang));
+        Some(Wait { voter, length, clause })
+    }
+
+    /// Returns the step in which a client whose lease expired while it was paused learns the outcome of its work.
+    pub(crate) fn step_after_lease_expiry(&self) -> Option<(LocalizedText, Time)> {
+        let holders = &self.summary.lock_holders;
+        holders.iter().find_map(|tenure| {
+            let (holder, expired) = (tenure.node, tenure.until?.0);
+            let pause = self
+                .stopping_fault(holder, (expired, expired))
+                .filter(|own| own.kind == ImpairmentKind::Paused(holder))?;
+            let resumed = pause.until.filter(|_| tenure.from.0 < pause.from)?;
+            let again = holders.iter().find(|own| own.node == holder && own.from.0 > resumed);
+            let end = self.first_record_from(again.map_or(self.summary.end, |own| own.from.0));
+            let steps = RecordFilter::of(&[]).and_rules(self.cluster.spec(), NoticeLevel::Notable).at(holder);
+            let step = self.cluster.trace().last(
+                self.first_record_from(resumed).min(end)..end,
+                &steps,
+                &mut |_, _| true,
+            )?;
+            Some((LocalizedText::each(|lang| self.describe_step(step, lang)), self.record_time(step)))
+        })
     }
 
     /// Finds the first split vote in a period. Custom and joint quorums have no threshold that the votes could add up to.

@@ -1,10 +1,7 @@
 //! Queries on a finished run that find the faults, steps and rounds for a reason to cite.
 
-use super::reason::{Reason, Step};
-use super::rules::quorum_reason;
-use crate::explain::Subject;
 use crate::model::picture::Layout;
-use crate::model::{Names, NodeId, NodeSet, NoticeLevel, Time};
+use crate::model::{Lang, Names, NodeId, NodeSet, NoticeLevel, Time};
 use crate::rounds::{Round, RoundMessage, RoundResult, Rounds};
 use crate::scenario::{LocalizedText, Scenario};
 use crate::sim::{ActiveFaults, Fault, FaultKind, Record, RecordKind, SimulatedRun};
@@ -49,23 +46,14 @@ impl<'a> RunExplainer<'a> {
         Self { scenario, cluster, summary, layout: scenario.layout() }
     }
 
-    /// Returns the cause of a finding, if this run alone shows it.
-    pub(super) fn reason_for(&self, subject: &Subject) -> Option<Reason> {
-        let witness = || self.summary.witness.clone().map(Reason::Witness);
-        match subject {
-            Subject::Loss(write) => self.lost_write(write).map(Reason::LostWrite).or_else(witness),
-            Subject::Violation => witness(),
-            Subject::Request(request) => self.request_reason(request),
-            Subject::Outage(period) => self.outage_reason(period),
-            Subject::Rules(fact, effect) => {
-                quorum_reason(fact, *effect, &self.summary.configuration).map(Reason::Quorums)
-            }
-            Subject::Reply(_) | Subject::Result | Subject::Point(_) | Subject::Takeover(_) => None,
-        }
-    }
-
     pub(super) fn record(&self, index: usize) -> &'a Record {
         &self.cluster.trace().records()[index]
+    }
+
+    /// Returns the trace indices of an event's records.
+    pub(super) fn records_of(&self, event: u32) -> Range<usize> {
+        let trace = self.cluster.trace();
+        trace.records_until(event.saturating_sub(1))..trace.records_until(event)
     }
 
     pub(super) fn record_time(&self, record: usize) -> Time {
@@ -163,9 +151,7 @@ impl<'a> RunExplainer<'a> {
     /// Returns the trace index of the most important protocol rule that a node applied in a simulation event. The
     /// first rule wins a tie.
     pub(super) fn most_notable_rule_record(&self, event: u32) -> Option<usize> {
-        let trace = self.cluster.trace();
-        let records = trace.records_until(event.checked_sub(1)?)..trace.records_until(event);
-        let rules = records.filter(|index| self.record(*index).kind == RecordKind::Because);
+        let rules = self.records_of(event).filter(|index| self.record(*index).kind == RecordKind::Because);
         rules.rev().max_by_key(|index| self.record_importance(*index))
     }
 
@@ -175,14 +161,9 @@ impl<'a> RunExplainer<'a> {
         self.most_notable_rule_record(self.cluster.trace().event_of(record))
     }
 
-    /// Returns the step in a record of a protocol rule.
-    pub(super) fn step(&self, index: usize) -> Step {
-        let record = self.record(index);
-        let rule = record.rule().map_or("", |rule| self.cluster.spec().rules[usize::from(rule.code)].name);
-        let text = LocalizedText::each(|lang| {
-            view::commands::describe_rule(record, self.cluster, lang).unwrap_or_default()
-        });
-        Step { at: record.at(), node: record.node, rule, text }
+    /// Returns the protocol's own sentence for the record of a rule.
+    pub(super) fn describe_step(&self, index: usize, lang: Lang) -> String {
+        view::commands::describe_rule(self.record(index), self.cluster, lang).unwrap_or_default()
     }
 }
 
@@ -209,16 +190,12 @@ impl RoundsWindow<'_> {
         self.all.rounds.iter().find(ends)
     }
 
-    /// Builds a text in every language, using the sequence diagram's wording but node IDs instead of names.
-    pub(super) fn localized_text(&self, make: &dyn Fn(&SequenceFormatter<'_>) -> String) -> LocalizedText {
+    /// Returns the title that the sequence diagram gives a round, but with node IDs instead of names.
+    pub(super) fn round_title(&self, round: &Round) -> LocalizedText {
         LocalizedText::each(|lang| {
             let mut words = SceneFormatter::new(self.run.cluster, &self.run.layout, lang);
             words.names = Names::default();
-            make(&SequenceFormatter::new(&words, &self.all))
+            SequenceFormatter::new(&words, &self.all).round_title(round)
         })
-    }
-
-    pub(super) fn round_title(&self, round: &Round) -> LocalizedText {
-        self.localized_text(&|texts| texts.round_title(round))
     }
 }

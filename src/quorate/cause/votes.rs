@@ -1,14 +1,77 @@
-//! Determines why a round fails or is slow: what became of each missing vote, and what ended the round.
+//! Determines why a round fails: what became of each missing vote, and what ended the round.
 
-use super::reason::{Ending, Obstacle, RoundName, Shortfall, Wait, Win};
+use super::reason::{Reason, so};
 use super::run::{RoundsWindow, RunExplainer};
 use crate::model::rounds::RequiredReplies;
-use crate::model::{MessageTone, NodeId, NodeSet, NoticeLevel, Time};
+use crate::model::{Lang, MessageTone, NodeId, NodeSet, NoticeLevel, Span, Time, said};
 use crate::rounds::{MessageRole, Round, RoundMessage, RoundResult, Tally, VoterResponse};
+use crate::scenario::LocalizedText;
 use crate::sim::{LossReason, RecordDetail, RecordFilter, RecordKind};
+use crate::verdict::Impairment;
+use crate::wording::{as_clause, fault, listed_with_and, ms, votes};
 
 /// The number of round trips after which a silent voter is no longer expected to reply.
 const OVERDUE_ROUND_TRIPS: u64 = 3;
+
+/// Why a vote is missing.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(super) enum Obstacle {
+    /// A fault stops the voter, stalls its disk, or blocks the request or the reply.
+    Fault(Impairment),
+    /// The request or the reply is dropped manually.
+    Dropped,
+    /// The network loses the request or the reply without any fault.
+    Lost,
+    /// The voter refuses. Holds the trace index of the rule that it applied.
+    Refused(Option<usize>),
+    /// The voter broadcasts a vote for another proposal.
+    OtherValue,
+    /// A message arrives this long after the round began, which is too late. A fault may have delayed it.
+    Late(Span, Option<Impairment>),
+    /// No vote has come from the voter.
+    Silent,
+}
+
+impl Obstacle {
+    pub(super) const fn fault(self) -> Option<Impairment> {
+        match self {
+            Self::Fault(fault) => Some(fault),
+            Self::Late(_, fault) => fault,
+            Self::Dropped | Self::Lost | Self::Refused(_) | Self::OtherValue | Self::Silent => None,
+        }
+    }
+}
+
+/// A round that does not get its votes.
+pub(super) struct Shortfall {
+    pub reason: Reason,
+    /// The faults that the reason names.
+    pub faults: Vec<Impairment>,
+    /// Whether the votes would have come, but the requester's timer fires first.
+    pub is_too_slow: bool,
+}
+
+/// Says why each voter is missing. If the round is too slow, its sentence already covers the votes that are on their way.
+fn describe_obstacles(missing: &[(NodeId, Obstacle)], is_too_slow: bool, lang: Lang) -> Vec<String> {
+    let faults = Vec::from_iter(missing.iter().filter_map(|(_, own)| Some(own.fault()?.kind)));
+    let voters = |is_wanted: &dyn Fn(&Obstacle) -> bool| -> NodeSet {
+        missing.iter().filter(|(_, own)| is_wanted(own)).map(|(node, _)| *node).collect()
+    };
+    let refusers = voters(&|own| matches!(own, Obstacle::Refused(_)));
+    let others = [
+        (refusers, if refusers.len() == 1 { text!("{nodes} refuses") } else { text!("{nodes} refuse") }),
+        (voters(&|own| *own == Obstacle::OtherValue), text!("the vote of {nodes} is for something else")),
+        (voters(&|own| *own == Obstacle::Dropped), text!("messages to or from {nodes} are dropped manually")),
+        (voters(&|own| *own == Obstacle::Lost), text!("messages to or from {nodes} are lost")),
+        (
+            voters(&|own| !is_too_slow && matches!(own, Obstacle::Silent | Obstacle::Late(_, None))),
+            text!("no vote comes from {nodes} in time"),
+        ),
+    ];
+    let others = others.into_iter().filter(|(nodes, _)| !nodes.is_empty());
+    let others = others.map(|(nodes, text)| text.with(lang, &[("nodes", &listed_with_and(nodes, lang))]));
+    fault::states(&faults, lang).into_iter().chain(others).collect()
+}
 
 impl RunExplainer<'_> {
     /// Returns why a message was lost, or `None` if it arrived or is still in flight.
@@ -57,128 +120,91 @@ impl RoundsWindow<'_> {
             .map_or(NodeSet::EMPTY, |tally| self.run.cluster.rule().identities(tally.count.granted_by))
     }
 
-    fn name(&self, round: &Round, tally: &Tally) -> RoundName {
-        RoundName {
-            key: self.round_key(round),
-            title: self.round_title(round),
-            node: tally.node,
-            until: self.period(round).1,
-        }
-    }
-
-    /// Returns whose votes win a round, or `None` if it is not won.
-    pub(super) fn win(&self, round: &Round) -> Option<Win> {
-        let tally = round.tally().filter(|tally| tally.result == RoundResult::Won)?;
-        let (count, voters) = (&tally.count, self.counted_voters(round));
-        Some(Win {
-            round: self.name(round, tally),
-            voters,
-            votes: count.votes,
-            needed: count.needed,
-            total: count.total,
-        })
-    }
-
-    /// Returns why a round is not won. Returns `None` if it is won, or only needs a little more time.
+    /// Returns why a round is not won. Returns `None` if it is won, only needs more time, or its requester stops.
     pub(super) fn shortfall(&self, round: &Round) -> Option<Shortfall> {
+        let (run, trace, (from, until)) = (self.run, self.run.cluster.trace(), self.period(round));
         let tally = round.tally().filter(|tally| tally.result != RoundResult::Won)?;
-        if round.is_all_to_all() && !round.has_broadcast_votes() && tally.count.granted_by.is_empty() {
-            // The replies went to another leader, and this node has only taken over.
-            return None;
-        }
-        let ending = self.ending(round, tally);
-        let obstacles = self.decisive_obstacles(round, tally, ending);
-        let refusal = obstacles
-            .iter()
-            .find_map(|(_, own)| if let Obstacle::Refused(rule) = own { *rule } else { None });
+        let (node, count, is_refused) = (tally.node, &tally.count, tally.result == RoundResult::Refused);
+        let input = tally.end_record.map(|end| trace.event(trace.event_of(end))[0].kind);
+        let has_timed_out = !is_refused && matches!(input, Some(RecordKind::Timer | RecordKind::Hand));
+        let is_overdue =
+            has_timed_out || (until - from).0 > OVERDUE_ROUND_TRIPS * run.cluster.plan().round_trip().0;
+        let missing = self.missing_votes(round, tally);
+        let blocked = missing.iter().filter(|(_, own)| match own {
+            Obstacle::Late(_, delay) => has_timed_out || delay.is_some() && input.is_none(),
+            Obstacle::Silent => is_overdue,
+            Obstacle::Fault(_)
+            | Obstacle::Dropped
+            | Obstacle::Lost
+            | Obstacle::Refused(_)
+            | Obstacle::OtherValue => true,
+        });
+        let left = count.total.saturating_sub(blocked.map(|(voter, _)| count.weight_of(*voter)).sum());
+        let quorum_time = has_timed_out.then(|| time_until_quorum(tally, &missing)).flatten();
+        // Without any vote, the replies may have gone to another leader, from which this node has only taken over.
+        let has_taken_over =
+            round.is_all_to_all() && !round.has_broadcast_votes() && count.granted_by.is_empty();
+        let is_explained =
+            is_refused || left < count.needed && run.stopping_fault(node, (from, until)).is_none();
+        (is_explained && (!has_taken_over || quorum_time.is_some())).then_some(())?;
+
+        let faults = Vec::from_iter(missing.iter().filter_map(|(_, own)| own.fault()));
+        let refusal =
+            missing.iter().find_map(|(_, own)| if let Obstacle::Refused(rule) = own { *rule } else { None });
+        let conclusion =
+            tally.end_record.filter(|_| is_refused).and_then(|end| run.rule_record_in_same_event(end));
         // A primary component is refused by its own members, who count their votes.
-        let conclusion = tally
-            .end_record
-            .filter(|_| ending == Ending::Refused)
-            .and_then(|end| self.run.rule_record_in_same_event(end));
         let is_component = round.kind?.required_replies == RequiredReplies::PrimaryComponent;
-        let refusal = if is_component { conclusion } else { refusal.or(conclusion) };
-        let refusal = refusal
-            .filter(|rule| self.run.record_importance(*rule) > NoticeLevel::Routine)
-            .map(|rule| self.run.step(rule));
-        let is_explained = !obstacles.is_empty()
-            || refusal.is_some()
-            || matches!(ending, Ending::Stopped(_) | Ending::Overtaken(_));
-        is_explained.then(|| Shortfall {
-            round: self.name(round, tally),
-            votes: tally.count.votes,
-            needed: tally.count.needed,
-            ending,
-            obstacles,
-            refusal,
-        })
+        let refusal = if is_component { conclusion } else { refusal.or(conclusion) }
+            .filter(|rule| faults.is_empty() && run.record_importance(*rule) > NoticeLevel::Routine);
+        let title = self.round_title(round);
+        let clause = LocalizedText::each(|lang| {
+            let title = title.get(lang);
+            let effect = match (quorum_time, refusal) {
+                (Some(late), _) => said!(
+                    lang,
+                    "the votes for “{title}” take at least {late} ms, but {node} gives up after {ms} ms",
+                    title,
+                    late = ms(late),
+                    node,
+                    ms = ms(until - from)
+                ),
+                (None, Some(step)) => {
+                    return said!(
+                        lang,
+                        "“{title}” fails: {step}",
+                        title,
+                        step = as_clause(&run.describe_step(step, lang))
+                    );
+                }
+                (None, None) if self.has_threshold() => {
+                    votes::shortfall(node, count.votes, count.needed, title, lang)
+                }
+                (None, None) => said!(lang, "{node} gets no quorum for “{title}”", node, title),
+            };
+            so(&describe_obstacles(&missing, quorum_time.is_some(), lang), effect, lang)
+        });
+        let messages = self.messages(round).map(|one| one.end_record.unwrap_or(one.send_record));
+        let records = [round.start_record].into_iter().chain(tally.end_record).chain(refusal).chain(messages);
+        let reason = Reason { adds_to_cause: true, ..run.cite(records, &faults, clause) };
+        Some(Shortfall { reason, faults, is_too_slow: quorum_time.is_some() })
     }
 
-    fn ending(&self, round: &Round, tally: &Tally) -> Ending {
-        let (trace, (from, until)) = (self.run.cluster.trace(), self.period(round));
-        let input = tally.end_record.map(|end| &trace.event(trace.event_of(end))[0]);
-        match (self.run.stopping_fault(tally.node, (from, until)), input) {
-            _ if tally.result == RoundResult::Refused => Ending::Refused,
-            (Some(fault), _) => Ending::Stopped(fault),
-            (None, Some(input)) if input.kind == RecordKind::Arrive && input.peer != tally.node => {
-                Ending::Overtaken(input.peer)
-            }
-            (None, Some(input)) if matches!(input.kind, RecordKind::Timer | RecordKind::Hand) => {
-                Ending::TimedOut(until - from)
-            }
-            (None, _) => Ending::Open,
-        }
+    /// Returns whether a number of votes makes a quorum. Under a written rule, it matters whose votes they are.
+    pub(super) fn has_threshold(&self) -> bool {
+        self.run.cluster.rule().phase_exprs().iter().all(Option::is_none)
     }
 
-    /// Returns the simplest set of missing votes that rules out a quorum.
-    fn decisive_obstacles(&self, round: &Round, tally: &Tally, ending: Ending) -> Vec<(NodeId, Obstacle)> {
-        let (count, (from, until), mut missing) =
-            (&tally.count, self.period(round), self.missing_votes(round));
-        // Replies that are lost because the requester is down are not the voters' doing.
-        missing.retain(|(_, own)| own.fault().is_none_or(|fault| ending != Ending::Stopped(fault)));
-        let rules_out = |some: &Vec<(NodeId, Obstacle)>| {
-            count.total.saturating_sub(some.iter().map(|(node, _)| count.weight_of(*node)).sum())
-                < count.needed
-        };
-        let only = |is_wanted: &dyn Fn(Obstacle) -> bool| {
-            Vec::from_iter(missing.iter().copied().filter(|(_, own)| is_wanted(*own)))
-        };
-        let (is_late, is_refusal) = (
-            |own| matches!(own, Obstacle::Late(..)),
-            |own| matches!(own, Obstacle::Refused(_) | Obstacle::OtherValue),
-        );
-        let is_permanent = |own| !is_late(own) && own != Obstacle::Silent;
-        let has_waited = matches!(ending, Ending::TimedOut(_))
-            || (until - from).0 > OVERDUE_ROUND_TRIPS * self.run.cluster.plan().round_trip().0;
-        let candidates = [
-            only(&|own| is_permanent(own) && !is_refusal(own)),
-            only(&is_refusal),
-            only(&is_permanent),
-            // A late vote is only to blame if the requester runs out of time, or if a fault holds it back.
-            only(&|own| {
-                is_permanent(own)
-                    || is_late(own)
-                        && match ending {
-                            Ending::TimedOut(_) => true,
-                            Ending::Open | Ending::Stopped(_) => own.fault().is_some(),
-                            Ending::Refused | Ending::Overtaken(_) => false,
-                        }
-            }),
-            only(&|own| is_permanent(own) || has_waited && own == Obstacle::Silent),
-        ];
-        let refusals = || if ending == Ending::Refused { only(&is_refusal) } else { Vec::new() };
-        candidates.into_iter().find(rules_out).unwrap_or_else(refusals)
-    }
-
-    /// Returns each voter that was not counted in a round, with the reason, unless its vote is merely on its way.
-    pub(super) fn missing_votes(&self, round: &Round) -> Vec<(NodeId, Obstacle)> {
-        let Some(tally) = round.tally() else { return Vec::new() };
+    /// Returns each voter that was not counted in a round, with the reason.
+    fn missing_votes(&self, round: &Round, tally: &Tally) -> Vec<(NodeId, Obstacle)> {
         let (voters, counted) = (tally.count.voters, self.counted_voters(round));
         let answers = self.all.voter_responses(round, self.run.cluster).into_iter();
         let missing = answers
             .filter(|(node, ..)| !counted.contains(*node) && (voters.is_empty() || voters.contains(*node)));
         missing
-            .filter_map(|(node, answer, _)| Some((node, self.obstacle(round, tally, node, answer)?)))
+            .map(|(node, answer, _)| {
+                (node, self.obstacle(round, tally, node, answer).unwrap_or(Obstacle::Silent))
+            })
             .collect()
     }
 
@@ -208,12 +234,6 @@ impl RoundsWindow<'_> {
         };
         match answer {
             VoterResponse::Yes => None,
-            // A reply that finds the requester down has come too late.
-            VoterResponse::Down
-                if lost.and_then(Obstacle::fault).is_some_and(|fault| fault.stops_node(tally.node)) =>
-            {
-                own.clone().rfind(|message| is_reply(message)).and_then(late)
-            }
             VoterResponse::Down | VoterResponse::Cut | VoterResponse::Lost => lost.or(stop),
             VoterResponse::No => {
                 // A refusal that arrives after the requester has given up is only a late reply.
@@ -232,7 +252,11 @@ impl RoundsWindow<'_> {
                     run.link_blocking_fault(tally.node, voter, period)
                         .map_or(Obstacle::Silent, Obstacle::Fault)
                 };
-                let in_flight = reply.or(own.clone().next()).and_then(late);
+                // If several nodes send requests, the voter may wait for the first request of each.
+                let first_of = |sender| own.clone().find(|one| one.from == sender);
+                let request =
+                    round.requesters.iter().filter_map(first_of).max_by_key(|one| run.arrival_time(one));
+                let in_flight = reply.or(request).and_then(late);
                 self.dissent(round, tally, voter)
                     .or(fault)
                     .or(in_flight)
@@ -255,42 +279,18 @@ impl RoundsWindow<'_> {
         (counted?.code == vote.contents.code && counted?.args != vote.contents.args)
             .then_some(Obstacle::OtherValue)
     }
+}
 
-    /// Returns the wait in the longest round that one of `requesters` starts at or after `from`, and wins.
-    pub(super) fn longest_wait(&self, from: Time, requesters: NodeSet) -> Option<Wait> {
-        let won = self.all.rounds.iter().filter(|round| {
-            round.is_won() && self.period(round).0 >= from && !round.requesters.and(requesters).is_empty()
-        });
-        let round = won.max_by_key(|round| self.period(round).1 - self.period(round).0)?;
-        let (run, period, Tally { node, count, .. }) = (self.run, self.period(round), round.tally()?);
-        let voter = self
-            .messages(round)
-            .filter(|one| one.is_counted && one.to == *node)
-            .max_by_key(|one| one.end_record)?
-            .from;
-        let mut exchanged = self
-            .messages(round)
-            .filter(|one| [(one.from, one.to), (one.to, one.from)].contains(&(voter, *node)));
-        let delay = exchanged.find_map(|one| {
-            run.loss_reason(one).and_then(Obstacle::fault).or(run.delaying_fault(
-                one.from,
-                one.to,
-                run.record_time(one.send_record),
-            ))
-        });
-        let others = self
-            .missing_votes(round)
-            .into_iter()
-            .filter_map(|(_, own)| own.fault().filter(|fault| fault.from <= period.1));
-        let faults = run
-            .stopping_fault(voter, period)
-            .or(run.disk_stall_of(voter, period))
-            .or(delay)
-            .into_iter()
-            .chain(others)
-            .collect();
-        let has_threshold = run.scenario.quorums.is_none() && run.scenario.changes.is_empty();
-        let count = has_threshold.then_some((count.needed, count.total));
-        (voter != *node).then(|| Wait { node: *node, voter, length: period.1 - period.0, count, faults })
-    }
+/// Returns how long a round would have to wait for its late votes to add up to the number that it needs.
+fn time_until_quorum(tally: &Tally, missing: &[(NodeId, Obstacle)]) -> Option<Span> {
+    let late = missing.iter().filter_map(|(node, own)| {
+        if let Obstacle::Late(time, _) = own { Some((*node, *time)) } else { None }
+    });
+    let votes_by = |time: Span| {
+        late.clone().filter(|(_, own)| *own <= time).map(|(node, _)| tally.count.weight_of(node)).sum::<u32>()
+    };
+    late.clone()
+        .map(|(_, time)| time)
+        .filter(|time| tally.count.votes + votes_by(*time) >= tally.count.needed)
+        .min()
 }

@@ -2,7 +2,7 @@
 
 use super::{CliError, print_diagnostic, source};
 use crate::ask::Run;
-use crate::critical_path::TimedRun;
+use crate::critical_path::{TimeBar, TimedRun};
 use crate::model::{Lang, said};
 use crate::scenario::{Scenario, original_from_link};
 use crate::session::{Open, Session};
@@ -39,7 +39,7 @@ pub(crate) fn tell(
     print_narration(name, &scenario, lang, out)
 }
 
-/// Prints the headline, the cause, the votes bars and the cost. Returns `false` if the scenarios cannot be compared.
+/// Prints the headline, the edits, the reason, the cost and the bars. Returns `false` if the scenarios cannot be compared.
 fn print_answer(
     edited: &Scenario,
     original: Scenario,
@@ -51,29 +51,27 @@ fn print_answer(
     session.compute_to_completion();
     let Some(changed) = session.what_changed() else { return Ok(false) };
     let (cause, names) = (&changed.cause, edited.names(lang));
-    let mut lines = Vec::from_iter(
-        [&changed.headline, &cause.sentence]
-            .into_iter()
-            .chain(&cause.scope)
-            .map(|text| text.get(lang).to_owned()),
-    );
-    if let Some([before, now]) = cause.round.as_ref().map(|round| &round.bars) {
-        let (title, ms) = (now.title.get(lang), now.period.0.as_ms().round());
-        lines.push(said!(
-            lang,
-            "“{title}” by {node} at {ms} ms: {before} in the original run, {now} now.",
-            title,
-            node = now.requester,
-            ms,
-            before = before.summary,
-            now = now.summary
-        ));
-    }
+    let mut lines = vec![changed.headline.get(lang).to_owned(), cause.edits.get(lang).to_owned()];
+    lines.extend(cause.reason.as_ref().map(|reason| reason.sentence(lang)));
     lines.extend(
         edited.describe_final_slow_heartbeat(Some(&changed.original)).map(|text| text.get(lang).to_owned()),
     );
     lines.extend(changed.comparison.trade_off(lang).map(|cost| cost.label + &cost.text));
-    for line in lines.iter().filter(|line| !line.is_empty()) {
+    let describe_time = |bar: &Option<TimeBar>| {
+        let parts = bar.as_ref().map(|bar| format!("\n    {}", bar.describe_parts(lang)));
+        TimeBar::title_of(bar.as_ref(), lang) + &parts.unwrap_or_default()
+    };
+    let votes = cause.votes_bars.as_ref().map(|bars| bars.each_ref().map(|bar| bar.describe(lang)));
+    for [before, now] in
+        votes.into_iter().chain(cause.time_bars.as_ref().map(|bars| bars.each_ref().map(describe_time)))
+    {
+        lines.extend([
+            String::new(),
+            said!(lang, "Original: {before}", before),
+            said!(lang, "Yours: {now}", now),
+        ]);
+    }
+    for line in &lines {
         writeln!(out, "{}", names.apply(line))?;
     }
     Ok(true)
@@ -87,7 +85,9 @@ fn print_narration(
     out: &mut impl Write,
 ) -> Result<u8, CliError> {
     let Run { cluster: run, cut_short } = Run::of(scenario);
-    let names = scenario.names(lang);
+    let (names, indent) = (scenario.names(lang), format!("\n{:29}", ""));
+    // An author's line break must not look like the start of another step.
+    let indented = |text: &str| names.apply(text).replace('\n', &indent);
     for stop in Narration::of(scenario, &scenario.story, true, &*run).steps() {
         let caption = stop.caption(scenario, &*run, lang);
         let (at, s) = (stop.at.as_ms(), reading_ms(&caption.text) / 1e3);
@@ -95,10 +95,10 @@ fn print_narration(
             out,
             "{at:>9.3} ms  {}  {}",
             said!(lang, "(read {s} s)", s = format!("{s:>4.1}")),
-            names.apply(&caption.text)
+            indented(&caption.text)
         )?;
         if !caption.small.is_empty() {
-            writeln!(out, "{:29}{}", "", names.apply(&caption.small))?;
+            writeln!(out, "{:29}{}", "", indented(&caption.small))?;
         }
     }
     print_outages(scenario, &*run, lang, out)?;

@@ -159,6 +159,12 @@ impl TimeBar {
         sentence(clause.with(lang, &[("write", &wording::request(write, lang)), ("time", &time)]), lang)
     }
 
+    /// Returns the title of one of two bars that are compared. One of the runs may have no such bar.
+    #[must_use]
+    pub fn title_of(bar: Option<&Self>, lang: Lang) -> String {
+        bar.map_or_else(|| said!(lang, "There is no such outage."), |bar| bar.title(lang))
+    }
+
     /// Says how long after an outage the next write was acknowledged, if one was.
     #[must_use]
     pub fn describe_then(&self, lang: Lang) -> Option<String> {

@@ -1,26 +1,18 @@
 //! Chooses the main gain and the main cost of an edit.
 
-use super::diff::{FEW_REQUESTS, aspects, is_equivalent, is_same_aspect};
+use super::diff::{FEW_REQUESTS, aspects, is_equivalent};
 use super::subject::{Focus, new_failures, unfinished};
 use super::traits::Topic;
 use super::{ChangeEffect, Difference, RunFact};
 use crate::model::Time;
-use crate::verdict::{Outage, RequestStatus, RequestSummary, RunSummary};
+use crate::verdict::{RequestStatus, RequestSummary, RunSummary};
 use std::cmp::Ordering;
 use std::sync::Arc;
 
-/// The topics in which a difference can be caused by random timeouts alone.
-const TIMING_SENSITIVE_TOPICS: [Topic; 3] = [Topic::Requests, Topic::Outages, Topic::Latency];
-/// A change within the tolerance still confirms a difference if it is at most this many times smaller.
-const REPEAT_SHRINK_MAX: i64 = 3;
 /// The number of successful requests can vary by this percentage through timing alone.
 const REQUEST_NOISE_PERCENT: usize = 10;
 /// Downtime above this percentage of the original's is reported instead of the retries that it causes.
 const MUCH_LONGER_PERCENT: u64 = 150;
-
-/// The topics whose differences disappear with other random seeds. They count as neither better nor worse.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Luck(Vec<Topic>);
 
 /// An edited run, compared with its original.
 #[derive(Clone, Debug, PartialEq)]
@@ -39,35 +31,29 @@ pub struct RunComparison {
     /// A failure that occurs in both runs and is more serious than `cost`.
     pub(crate) remaining: Option<Difference>,
     /// The requests, outages or events that the headline refers to, most important first.
-    pub(crate) focuses: Vec<Focus>,
-    /// The topics whose differences are attributed to chance.
-    pub luck: Luck,
+    focuses: Vec<Focus>,
 }
 
 impl RunComparison {
     /// Compares two runs of the same protocol.
     #[must_use]
     pub(crate) fn new(original: Arc<RunSummary>, edited: Arc<RunSummary>) -> Self {
-        Self::with_luck(original, edited, &Luck::default())
-    }
-
-    /// Compares two runs, and treats differences in the topics of `luck` as neutral if random timeouts can explain
-    /// them.
-    #[must_use]
-    pub(crate) fn with_luck(original: Arc<RunSummary>, edited: Arc<RunSummary>, luck: &Luck) -> Self {
-        let mut aspects = classify_differences(&original, &edited);
-        let luck = if is_race(&aspects, &original, &edited) { luck.clone() } else { Luck::default() };
-        aspects
-            .iter_mut()
-            .filter(|one| luck.0.contains(&one.topic()))
-            .for_each(|one| one.effect = ChangeEffect::Neither);
-        let cost = main_cost(&aspects, &original, &edited).cloned();
-        let gain = main_gain(&aspects, cost.as_ref(), original.impairments != edited.impairments).cloned();
+        let aspects = classify_differences(&original, &edited);
+        // A headline counts everything, so it is about the longest outage only if there is no other.
+        let has_several = original.outages.len().max(edited.outages.len()) > 1;
+        let mut candidates = aspects.clone();
+        candidates.retain(|one| match one.edited {
+            RunFact::Outage(_) => !has_several,
+            RunFact::Downtime(_) => has_several,
+            _ => true,
+        });
+        let cost = main_cost(&candidates, &original, &edited).cloned();
+        let gain = main_gain(&candidates, cost.as_ref(), original.impairments != edited.impairments).cloned();
         let remaining = aspects.iter().find(|aspect| aspect.edited.is_alarming()).filter(|failure| {
             Some(*failure) != gain.as_ref() && cost.as_ref().is_none_or(|cost| failure.topic() < cost.topic())
         });
         let remaining = remaining.cloned();
-        let mut this = Self { remaining, original, edited, aspects, gain, cost, focuses: Vec::new(), luck };
+        let mut this = Self { remaining, original, edited, aspects, gain, cost, focuses: Vec::new() };
         this.focuses =
             this.findings().filter_map(|one| Focus::of(one, &this.original, &this.edited)).collect();
         this
@@ -90,71 +76,21 @@ impl RunComparison {
         self.differences().chain(&self.remaining)
     }
 
-    /// Returns the subject of the headline or, if the runs do not differ, of the failure that remains.
-    pub(crate) fn focus(&self) -> Option<Focus> {
-        Focus::of(self.findings().next()?, &self.original, &self.edited)
+    /// Returns whether the headline is about how long requests or outages take.
+    pub(crate) fn is_about_time(&self) -> bool {
+        let topic = self.differences().next().map(Difference::topic);
+        matches!(topic, Some(Topic::Liveness | Topic::Requests | Topic::Outages | Topic::Latency))
     }
 
-    /// Returns whether random timeouts could explain a difference, in which case other seeds should be tried.
-    pub(crate) fn may_be_luck(&self) -> bool {
-        self.luck != Luck::default() || is_race(&self.aspects, &self.original, &self.edited)
+    /// Returns whether the headline compares the slowest requests.
+    pub(crate) fn is_about_latency(&self) -> bool {
+        self.differences().next().is_some_and(|first| matches!(first.edited, RunFact::Latency(_)))
     }
 
-    /// Finds the topics whose differences do not recur in `others`, which repeat this comparison with other seeds. A
-    /// real difference may be absent for one seed, or for half of them if no seed reverses it.
-    pub(crate) fn luck_among(&self, others: &[Self]) -> Luck {
-        let repeats = |own: &Difference| {
-            let change = |one: &Difference| one.edited.cost().unwrap_or(0) - one.original.cost().unwrap_or(0);
-            let same = others
-                .iter()
-                .flat_map(|other| &other.aspects)
-                .filter(|one| is_same_aspect(&own.edited, &one.edited));
-            // The same difference may be within the tolerance of a longer outage.
-            let directions = same
-                .filter(|one| {
-                    has_clear_change(one) || REPEAT_SHRINK_MAX * change(one).abs() >= change(own).abs()
-                })
-                .map(|one| change(one).signum() * change(own).signum());
-            let misses = others.len() - directions.clone().filter(|direction| *direction > 0).count();
-            let is_ever_reversed = directions.min() == Some(-1);
-            let misses_allowed = if is_ever_reversed { 1 } else { others.len() / 2 };
-            misses <= misses_allowed
-        };
-        let is_luck = |topic: &Topic| {
-            let mut differences =
-                self.aspects.iter().filter(|one| one.topic() == *topic && has_clear_change(one)).peekable();
-            differences.peek().is_some() && !differences.any(repeats)
-        };
-        Luck(TIMING_SENSITIVE_TOPICS.into_iter().filter(is_luck).collect())
-    }
-
-    /// Returns whether the headline's main difference is attributed to chance.
-    pub(crate) fn is_about_luck(&self) -> bool {
-        self.findings().next().is_some_and(|first| self.is_luck(first))
-    }
-
-    pub(crate) fn is_luck(&self, aspect: &Difference) -> bool {
-        self.luck.0.contains(&aspect.topic())
-    }
-
-    /// Returns whether `other`, which compares another edit with the same original, has this headline too.
-    pub(crate) fn is_repeated_in(&self, other: &Self) -> bool {
-        !self.is_same()
-            && self.focus().zip(self.focus_in(other)).is_some_and(|(own, theirs)| own.is_like(&theirs))
-    }
-
-    /// Returns the subject that this comparison's focus has in `other`, which compares another edit with the same original.
-    pub(crate) fn focus_in(&self, other: &Self) -> Option<Focus> {
-        let own = self.findings().next()?;
-        let is_same = |theirs: &&Difference| {
-            is_same_aspect(&own.edited, &theirs.edited)
-                && if own.effect == ChangeEffect::Neither {
-                    is_equivalent(&own.edited, &theirs.edited)
-                } else {
-                    own.effect == theirs.effect
-                }
-        };
-        Focus::of(other.aspects.iter().find(is_same)?, &other.original, &other.edited)
+    /// Returns the subjects of the headline and of the cost.
+    pub(crate) fn subjects(&self) -> [Option<Focus>; 2] {
+        [self.differences().next(), self.cost.as_ref()]
+            .map(|one| Focus::of(one?, &self.original, &self.edited))
     }
 
     /// Whether the edit makes no difference that is worth reporting.
@@ -196,28 +132,6 @@ impl RunComparison {
             .or(run.requests.iter().find_map(RequestSummary::succeeded_at));
         at.unwrap_or(run.end).min(run.end)
     }
-}
-
-/// Returns whether a measurement has clearly risen or fallen. Only such differences can be tested with other seeds.
-fn has_clear_change(one: &Difference) -> bool {
-    one.original.cost() != one.edited.cost() && !is_equivalent(&one.original, &one.edited)
-}
-
-/// Returns whether the runs may differ only through random timing: their outages have the same causes, or a different
-/// node wins the first election.
-fn is_race(aspects: &[Difference], original: &RunSummary, edited: &RunSummary) -> bool {
-    let causes = |run: &RunSummary| {
-        let periods = run.outages.iter().flat_map(Outage::merged_periods);
-        Vec::from_iter(periods.map(|(.., cause)| cause.electing_as_no_leader().id()))
-    };
-    let first_leader = |run: &RunSummary| run.leaders.first().map(|first| first.node);
-    // A run with few requests is usually scripted by its author, so a request that fails in it is not a matter of luck.
-    let raced =
-        if edited.requests.len() > FEW_REQUESTS { &TIMING_SENSITIVE_TOPICS[..] } else { &[Topic::Outages] };
-    let differs = |one: &Difference| raced.contains(&one.topic()) && has_clear_change(one);
-    aspects.iter().any(differs)
-        && !(original.ends_in_outage() || edited.ends_in_outage())
-        && (causes(original) == causes(edited) || first_leader(original) != first_leader(edited))
 }
 
 /// Counts of the requests that were rejected or timed out. Comparisons look at permanent failures first.
@@ -272,8 +186,8 @@ fn effect_on_requests(original: &RunSummary, edited: &RunSummary) -> ChangeEffec
     }
 }
 
-/// Pairs the facts of both runs and sorts them by topic. An improvement that is a side effect of a failure is marked
-/// as neutral.
+/// Pairs the facts of both runs and sorts them by topic. An improvement is marked as neutral if it is a side effect of
+/// a failure, or if the edited run loses writes or violates safety.
 fn classify_differences(original: &RunSummary, edited: &RunSummary) -> Vec<Difference> {
     let mut all = aspects(original, edited);
     all.retain(|aspect| aspect.topic() != Topic::Requests || matches!(aspect.edited, RunFact::FirstTry(_)));
@@ -285,6 +199,7 @@ fn classify_differences(original: &RunSummary, edited: &RunSummary) -> Vec<Diffe
         || all.iter().any(|aspect| {
             matches!(aspect.edited, RunFact::StartUp(_)) && aspect.effect == ChangeEffect::Worse
         });
+    let is_broken = all.iter().any(|aspect| aspect.topic() == Topic::Safety && aspect.edited.is_alarming());
     let [before, now] = [original, edited].map(successes);
     let wrong_replies =
         |run: &RunSummary| run.requests.iter().filter(|one| one.is_lost || one.is_stale).count();
@@ -317,7 +232,7 @@ fn classify_differences(original: &RunSummary, edited: &RunSummary) -> Vec<Diffe
         // A slow request that used to fail is no cost either.
         let is_slow_success =
             aspect.topic() == Topic::Latency && failures(edited).permanent < failures(original).permanent;
-        if is_side_effect && aspect.effect == ChangeEffect::Better || is_slow_success {
+        if (is_side_effect || is_broken) && aspect.effect == ChangeEffect::Better || is_slow_success {
             aspect.effect = ChangeEffect::Neither;
         }
     }
@@ -335,7 +250,8 @@ fn main_cost<'a>(
         aspects.iter().filter(|aspect| aspect.effect == ChangeEffect::Worse || is_new_failure(aspect));
     let first = costs.next()?;
     // A much longer outage says more than the retries that it causes, or than a count of failed requests.
-    let is_count = new_failures(edited, original).len() > 1 && successes(edited) > 0;
+    let is_count = (edited.requests.len() > FEW_REQUESTS || new_failures(edited, original).len() > 1)
+        && successes(edited) > 0;
     let is_symptom = first.topic() == Topic::Requests
         && (is_count || failures(edited).permanent <= failures(original).permanent);
     let is_much_longer = edited.downtime().0 > original.downtime().0 * MUCH_LONGER_PERCENT / 100;
@@ -374,11 +290,12 @@ fn main_gain<'a>(
     });
     // Fall back to a small difference, so that the headline does not say "the same" above a table that differs.
     let differs_slightly = |aspect: &&Difference| match (&aspect.original, &aspect.edited) {
-        (RunFact::Outage(before), RunFact::Outage(now)) => {
-            before.map(|(length, _)| length.as_ms().round()) != now.map(|(length, _)| length.as_ms().round())
+        (before @ (RunFact::Outage(_) | RunFact::Downtime(_)), now) => {
+            let ms = |fact: &RunFact| fact.cost().map(|us| (us + 500) / 1_000);
+            ms(before) != ms(now)
         }
         (RunFact::InDoubt(before), RunFact::InDoubt(now)) => before != now,
-        (before, now) if aspect.topic() == Topic::Safety => before.is_alarming() && !now.is_alarming(),
+        (before, now) if aspect.topic() == Topic::Safety => now.cost() < before.cost(),
         (before, now) => {
             matches!(aspect.topic(), Topic::Requests | Topic::Tolerance | Topic::QuorumSize) && before != now
         }
@@ -388,7 +305,7 @@ fn main_gain<'a>(
     // A reply says more than an event inside the protocol, and the latency around a fault varies by chance.
     let is_more_informative = |other: &&Difference| match (&first.edited, &other.edited) {
         (RunFact::Point(..), RunFact::Read(_)) => true,
-        (RunFact::Latency(_), RunFact::Leaders(_)) => faults_differ,
+        (RunFact::Latency(_), RunFact::Leaders(..)) => faults_differ,
         _ => false,
     };
     news.find(is_more_informative).or(Some(first))

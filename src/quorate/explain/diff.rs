@@ -1,8 +1,8 @@
 //! Finds the differences between two runs.
 
 use super::traits::{EXACT, Tolerance, Topic};
-use super::{RunFact, configuration_facts, facts};
-use crate::model::{Outcome, Time};
+use super::{RunFact, configuration_facts, facts, may_be_said};
+use crate::model::{Outcome, Span, Time};
 use crate::verdict::{RequestSummary, RunResult, RunSummary};
 use std::mem::discriminant;
 
@@ -38,6 +38,18 @@ pub(crate) struct Difference {
 }
 
 impl Difference {
+    fn new(original: &RunFact, edited: &RunFact, at: Option<Time>) -> Self {
+        let effect = match edited.cost().zip(original.cost()) {
+            _ if is_within_tolerance(original, edited) || is_equivalent(original, edited) => {
+                ChangeEffect::Neither
+            }
+            Some((now, before)) if now < before => ChangeEffect::Better,
+            Some((now, before)) if now > before => ChangeEffect::Worse,
+            _ => ChangeEffect::Neither,
+        };
+        Self { original: original.clone(), edited: edited.clone(), effect, at }
+    }
+
     pub(crate) fn topic(&self) -> Topic {
         self.edited.traits().topic
     }
@@ -60,39 +72,60 @@ pub(crate) fn diff(original: &RunSummary, edited: &RunSummary) -> Vec<Difference
 
 /// Pairs all facts that both runs have, whether they differ or not, most important first.
 pub(super) fn aspects(original: &RunSummary, edited: &RunSummary) -> Vec<Difference> {
-    let rules = configuration_facts(&original.configuration);
-    let edited_rules = if original.configuration == edited.configuration {
-        rules.clone()
-    } else {
-        configuration_facts(&edited.configuration)
-    };
-    let all = |run, rules: Vec<RunFact>| {
-        facts(run, Time(0)).into_iter().chain(rules.into_iter().map(|fact| (fact, None)))
-    };
-    let originals: Vec<_> = all(original, rules).collect();
+    let originals = facts(original, Time(0));
     let compare = |(edited, at): (RunFact, Option<Time>)| {
         let (original, original_at) =
             originals.iter().find(|(original, _)| is_same_aspect(original, &edited))?;
-        let effect = match edited.cost().zip(original.cost()) {
-            _ if is_within_tolerance(original, &edited) || is_equivalent(original, &edited) => {
-                ChangeEffect::Neither
-            }
-            Some((now, before)) if now < before => ChangeEffect::Better,
-            Some((now, before)) if now > before => ChangeEffect::Worse,
-            _ => ChangeEffect::Neither,
-        };
-        Some(Difference { original: original.clone(), edited, effect, at: at.or(*original_at) })
+        Some(Difference::new(original, &edited, at.or(*original_at)))
     };
-    let mut aspects: Vec<Difference> = all(edited, edited_rules).filter_map(compare).collect();
+    let mut aspects = Vec::from_iter(facts(edited, Time(0)).into_iter().filter_map(compare));
+    aspects.extend(rule_aspects(original, edited));
     // If only the faults differ, the side may commit only because a write now falls into the partition.
     let is_timing =
-        original.impairments != edited.impairments && original.configuration == edited.configuration;
+        original.impairments != edited.impairments && original.configurations().eq(edited.configurations());
     aspects.retain(|aspect| aspect.topic() != Topic::Sides || !is_timing);
     // A run that cannot show a loss, for example because of snapshots, may still have one.
     aspects.retain(|aspect| aspect.edited != RunFact::Lost(Vec::new()) || edited.can_detect_lost_writes);
     aspects.extend(first_differing_reply(original, edited));
     aspects.sort_by_cached_key(|aspect| aspect.edited.traits().rank as u64);
     aspects
+}
+
+/// Pairs the facts about the quorum rules, at the start and after each change of weights. Each aspect is represented by
+/// its worst regression, or else by its greatest improvement.
+fn rule_aspects(original: &RunSummary, edited: &RunSummary) -> Vec<Difference> {
+    let stages = |run: &RunSummary| Vec::from_iter(run.configurations().map(configuration_facts));
+    let before = stages(original);
+    let now =
+        if original.configurations().eq(edited.configurations()) { before.clone() } else { stages(edited) };
+    let is_only_in = |one: &[Vec<RunFact>], other: &[Vec<RunFact>], fact: &RunFact| {
+        may_be_said(one, Some(other), |stages| stages.iter().any(|stage| stage.contains(fact)))
+    };
+    let compare = |first: &RunFact| {
+        let at_stage = |stages: &[Vec<RunFact>], index: usize| {
+            stages[index.min(stages.len() - 1)].iter().find(|fact| is_same_aspect(fact, first)).cloned()
+        };
+        let pairs = (0..before.len().max(now.len())).filter_map(|index| {
+            Some(Difference::new(&at_stage(&before, index)?, &at_stage(&now, index)?, None))
+        });
+        let true_pairs = pairs.filter(|one| match one.effect {
+            ChangeEffect::Worse => is_only_in(&now, &before, &one.edited),
+            ChangeEffect::Better => is_only_in(&before, &now, &one.original),
+            ChangeEffect::Neither => true,
+        });
+        true_pairs.max_by_key(|one| {
+            let change = one.edited.cost().zip(one.original.cost()).map_or(0, |(now, before)| now - before);
+            (change.max(0), change.abs(), one.edited != one.original, one.edited.cost())
+        })
+    };
+    // If writes also need specific nodes, one crash stops the cluster whatever the weights are.
+    let needs_nodes =
+        original.configuration.needs_specific_nodes || edited.configuration.needs_specific_nodes;
+    now[0]
+        .iter()
+        .filter(|fact| !needs_nodes || !matches!(fact, RunFact::CrashesTolerated(_)))
+        .filter_map(compare)
+        .collect()
 }
 
 /// Finds the first request that gets different replies in the two runs.
@@ -122,10 +155,12 @@ fn first_differing_reply(original: &RunSummary, edited: &RunSummary) -> Option<D
 }
 
 /// Returns whether two facts measure the same thing, regardless of their values.
-pub(super) fn is_same_aspect(one: &RunFact, other: &RunFact) -> bool {
+fn is_same_aspect(one: &RunFact, other: &RunFact) -> bool {
     match (one, other) {
         (RunFact::Point(one, _), RunFact::Point(other, _)) => one == other,
         (RunFact::CutOffSide(one, _), RunFact::CutOffSide(other, _)) => one == other,
+        // A cluster that has one shard may have another number of nodes.
+        (RunFact::Leaders(one, _), RunFact::Leaders(other, _)) => one.iter().next() == other.iter().next(),
         _ => discriminant(one) == discriminant(other),
     }
 }
@@ -136,8 +171,8 @@ fn is_within_tolerance(one: &RunFact, other: &RunFact) -> bool {
     let Tolerance { absolute, percent } = one.traits().tolerance;
     let is_within_tolerance =
         |(a, b): (i64, i64)| a.abs_diff(b) <= absolute.0.max(a.min(b).unsigned_abs() * percent / 100);
-    (*one == RunFact::Outage(None)) == (*other == RunFact::Outage(None))
-        && one.cost().zip(other.cost()).is_some_and(is_within_tolerance)
+    let is_none = |fact: &RunFact| matches!(fact, RunFact::Outage(None) | RunFact::Downtime(Span(0)));
+    is_none(one) == is_none(other) && one.cost().zip(other.cost()).is_some_and(is_within_tolerance)
 }
 
 /// Returns whether two facts are too similar for their difference to be reported.
@@ -149,7 +184,7 @@ pub(crate) fn is_equivalent(one: &RunFact, other: &RunFact) -> bool {
         }
         _ if one.traits().tolerance != EXACT => is_within_tolerance(one, other),
         // Only the first few nodes are listed.
-        (RunFact::Leaders(a), RunFact::Leaders(b))
+        (RunFact::Leaders(_, a), RunFact::Leaders(_, b))
         | (
             RunFact::Result(Some(RunResult::LockHolders(a))),
             RunFact::Result(Some(RunResult::LockHolders(b))),

@@ -66,8 +66,8 @@ pub enum RunFact {
     SmallestQuorum(u32),
     /// The largest total weight that Byzantine nodes can have without being able to fork the log.
     ByzantineWeightTolerated(u32),
-    /// The nodes that lead, one after another.
-    Leaders(Vec<NodeId>),
+    /// A shard, and the nodes that lead it one after another.
+    Leaders(NodeSet, Vec<NodeId>),
     /// The number of requests that succeed without a timeout.
     FirstTry(usize),
     /// The longest time that a successful request takes.
@@ -101,8 +101,12 @@ pub fn facts(run: &RunSummary, since: Time) -> Vec<(RunFact, Option<Time>)> {
         .iter()
         .filter(|outage| outage.until >= since && !outage.is_placeholder())
         .max_by_key(|outage| outage.length());
-    let mut leaders: Vec<NodeId> = run.leaders.iter().map(|tenure| tenure.node).collect();
-    leaders.dedup();
+    let leaders_of = |shard: &NodeSet| {
+        let tenures = run.leaders.iter().filter(|tenure| shard.contains(tenure.node));
+        let mut nodes = Vec::from_iter(tenures.clone().map(|tenure| tenure.node));
+        nodes.dedup();
+        (RunFact::Leaders(*shard, nodes), tenures.map(|tenure| tenure.from.0).next_back())
+    };
     let latency = requests()
         .filter_map(|one| Some((one.succeeded_at()? - one.operation.called, one.succeeded_at())))
         .max();
@@ -137,9 +141,9 @@ pub fn facts(run: &RunSummary, since: Time) -> Vec<(RunFact, Option<Time>)> {
             outage.map(|outage| outage.start_time()),
         ),
         (RunFact::Downtime(run.downtime()), None),
-        (RunFact::Leaders(leaders), run.leaders.last().map(|tenure| tenure.from.0)),
         (RunFact::FirstTry(requests().filter(|one| one.outcome == RequestStatus::Succeeded).count()), None),
     ]);
+    facts.extend(run.shards.iter().map(leaders_of));
     facts.extend(
         run.leaders.first().map(|first| (RunFact::StartUp(Span(first.from.0.0)), Some(first.from.0))),
     );
@@ -212,7 +216,7 @@ impl RunFact {
             Self::FirstTry(count) => Some(-(*count as i64)),
             Self::Result(_)
             | Self::Point(..)
-            | Self::Leaders(_)
+            | Self::Leaders(..)
             | Self::AvailableSites(_)
             | Self::CutOffSide(..)
             | Self::Read(_)
@@ -252,7 +256,7 @@ impl RunFact {
             | Self::Conditional(..)
             | Self::Downtime(_)
             | Self::StartUp(_)
-            | Self::Leaders(_)
+            | Self::Leaders(..)
             | Self::FirstTry(_)
             | Self::Convergence(_)
             | Self::Latency(_) => return None,

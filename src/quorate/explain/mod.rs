@@ -6,8 +6,8 @@
 //! 3. `comparison` selects the main improvement (the *gain*) and the main regression (the *cost*).
 //! 4. `subject` finds the request, outage or event that each of them concerns.
 //!
-//! This module reads only summaries. [`crate::wording`] describes the differences, and [`crate::cause`] reads the trace
-//! to find their causes.
+//! This module reads only summaries. [`crate::wording`] describes the differences, and [`crate::cause`] reads the traces
+//! for their evidence.
 
 mod comparison;
 mod diff;
@@ -15,7 +15,7 @@ mod facts;
 mod subject;
 mod traits;
 
-pub use comparison::{Luck, RunComparison};
+pub use comparison::RunComparison;
 pub(crate) use comparison::{failures, first_tries, successes};
 pub use diff::ChangeEffect;
 pub(crate) use diff::{Difference, diff};
@@ -25,3 +25,13 @@ pub use facts::{Requests, RunFact, facts};
 pub(crate) use subject::{Focus, Period, Subject, new_failures, unfinished};
 pub use traits::severity;
 pub(crate) use traits::{Tone, Topic};
+
+/// The one check for every reason and every contrast, such as “now” or “no longer”. A statement may be shown if it holds
+/// in the displayed run and, if it answers an edit, not in the original.
+pub(crate) fn may_be_said<Run>(
+    displayed: Run,
+    original: Option<Run>,
+    holds_in: impl Fn(Run) -> bool,
+) -> bool {
+    holds_in(displayed) && !original.is_some_and(holds_in)
+}

@@ -1,7 +1,7 @@
-//! Finds the request, outage or event that a headline is about, which is where the search for its cause begins.
+//! Finds the request, outage or event that a headline is about, for which its reason and its bars are read.
 
 use super::traits::Topic;
-use super::{ChangeEffect, Difference, RunFact};
+use super::{ChangeEffect, Difference, RunFact, configuration_facts};
 use crate::model::{NodeSet, OutageCause, Time};
 use crate::verdict::{Outage, RequestSummary, RolePeriod, RunResult, RunSummary};
 use std::collections::BTreeMap;
@@ -16,17 +16,20 @@ pub(crate) struct Period {
     pub from: Time,
     pub until: Time,
     pub cause: OutageCause,
+    /// Whether the period lasts until the end of the run.
+    pub is_lasting: bool,
 }
 
 impl Period {
     /// Splits an outage into periods by cause.
     pub(crate) fn all(outage: &Outage) -> impl Iterator<Item = Self> + use<> {
-        let shard = outage.shard;
+        let (shard, end) = (outage.shard, outage.end_event.is_none().then_some(outage.until));
         outage.merged_periods().into_iter().map(move |(from, until, cause)| Self {
             shard,
             from,
             until,
             cause,
+            is_lasting: end == Some(until),
         })
     }
 
@@ -36,13 +39,13 @@ impl Period {
         let all = Self::all(run.outages.iter().find(|outage| outage.end_event.is_none())?);
         all.reduce(
             |last, next| {
-                if last.cause.id() == next.cause.id() { Self { until: next.until, ..last } } else { next }
+                if last.cause.id() == next.cause.id() { Self { from: last.from, ..next } } else { next }
             },
         )
     }
 }
 
-/// The request, outage or event whose cause is to be explained.
+/// The request, outage or event that a difference is about.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum Subject {
     /// An acknowledged write that is lost.
@@ -68,10 +71,31 @@ pub(crate) enum Subject {
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Focus {
     pub subject: Subject,
-    /// Whether the subject is in the original run. An improvement is explained by what went wrong there.
+    /// Whether the subject is in the original run. An improvement is about what went wrong there.
     pub is_of_original: bool,
     /// The time at which the subject is best observed.
     pub at: Option<Time>,
+}
+
+impl Subject {
+    /// Returns whether a run has a finding of this kind.
+    pub(crate) fn occurs_in(&self, run: &RunSummary) -> bool {
+        match self {
+            Self::Loss(write) => run.counterpart(write).is_some_and(|one| one.is_lost),
+            Self::Violation => run.witness.is_some(),
+            Self::Request(request) => {
+                run.counterpart(request).is_some_and(|one| one.outcome == request.outcome)
+            }
+            Self::Outage(period) => {
+                let mut phases = run.outages.iter().flat_map(|outage| &outage.phases);
+                phases.any(|own| own.cause.electing_as_no_leader() == period.cause.electing_as_no_leader())
+            }
+            Self::Rules(fact, _) => {
+                run.configurations().any(|rules| configuration_facts(rules).contains(fact))
+            }
+            Self::Reply(_) | Self::Result | Self::Point(_) | Self::Takeover(_) => true,
+        }
+    }
 }
 
 impl Focus {
@@ -82,8 +106,8 @@ impl Focus {
             | (_, RunFact::StartUp(_) | RunFact::Convergence(_)) => false,
             (_, RunFact::Point(_, occurs)) => !occurs,
             (_, RunFact::CutOffSide(_, commits)) => *commits,
-            (_, now @ RunFact::Outage(_)) => now.cost() < aspect.original.cost(),
-            (Topic::Leaders, _) => first_differing_tenure(&edited.leaders, &original.leaders).is_none(),
+            (_, now @ (RunFact::Outage(_) | RunFact::Downtime(_))) => now.cost() < aspect.original.cost(),
+            (Topic::Leaders, fact) => differing_leader(fact, edited, original).is_none(),
             (Topic::Safety, now) if !now.is_alarming() => true,
             _ => aspect.effect == ChangeEffect::Better,
         };
@@ -122,7 +146,8 @@ impl Focus {
                 first_differing_tenure(&run.lock_holders, &other.lock_holders)
                     .map_or(Subject::Result, Subject::Takeover)
             }
-            (Topic::Result, _) | (_, RunFact::Convergence(_)) => Subject::Result,
+            (Topic::Result, _) => request().map_or(Subject::Result, Subject::Request),
+            (_, RunFact::Convergence(_)) => Subject::Result,
             (Topic::Requests, _) => {
                 let one = request().or_else(|| unfinished(run, other)).map(Subject::Request);
                 one.or_else(outage).or_else(|| most_delayed(run, other))?
@@ -130,7 +155,7 @@ impl Focus {
             (_, RunFact::StartUp(_)) => Subject::Takeover(*run.leaders.first()?),
             (Topic::Outages, _) => outage()?,
             (Topic::Latency, _) => Subject::Request(*run.requests.iter().max_by_key(|one| latency(one))?),
-            (Topic::Leaders, _) => Subject::Takeover(first_differing_tenure(&run.leaders, &other.leaders)?),
+            (Topic::Leaders, fact) => Subject::Takeover(differing_leader(fact, run, other)?),
         };
         let at = match &subject {
             Subject::Request(RequestSummary { operation, first_timeout_at: Some(until), .. }) => {
@@ -153,21 +178,6 @@ impl Focus {
             | Subject::Rules(..) => aspect.at,
         };
         Some(Self { subject, is_of_original, at })
-    }
-
-    /// Whether the focus of another comparison is the same request, or an outage at the same time.
-    pub(super) fn is_like(&self, other: &Self) -> bool {
-        self.is_of_original == other.is_of_original
-            && match (&self.subject, &other.subject) {
-                (Subject::Request(one), Subject::Request(other))
-                | (Subject::Loss(one), Subject::Loss(other)) => {
-                    one.operation.command == other.operation.command
-                }
-                (Subject::Outage(one), Subject::Outage(other)) => {
-                    one.cause.id() == other.cause.id() && one.from < other.until && other.from < one.until
-                }
-                (one, other) => std::mem::discriminant(one) == std::mem::discriminant(other),
-            }
     }
 }
 
@@ -200,6 +210,13 @@ pub(crate) fn unfinished(run: &RunSummary, other: &RunSummary) -> Option<Request
     };
     let mut both = run.requests.iter().zip(&other.requests);
     Some(*both.find(|(own, theirs)| own.ended_at().is_none() && completes(own, theirs))?.0)
+}
+
+/// Returns the first leader of `run` that `other` does not have, in the shard that `fact` is about.
+fn differing_leader(fact: &RunFact, run: &RunSummary, other: &RunSummary) -> Option<RolePeriod> {
+    let is_own = |one: &RolePeriod| !matches!(fact, RunFact::Leaders(shard, _) if !shard.contains(one.node));
+    let [own, others] = [run, other].map(|run| Vec::from_iter(run.leaders.iter().copied().filter(is_own)));
+    first_differing_tenure(&own, &others)
 }
 
 /// Returns the first leader or lock holder in `own` that differs from the one at the same position in `others`.

@@ -139,7 +139,7 @@ impl RunFact {
             Self::CrashesTolerated(_) => (R::CrashTolerance, T::Tolerance, Good, EXACT),
             Self::SmallestQuorum(_) => (R::QuorumSize, T::QuorumSize, Good, EXACT),
             Self::ByzantineWeightTolerated(_) => (R::ByzantineTolerance, T::QuorumSize, Good, EXACT),
-            Self::Leaders(_) => (R::Leaders, T::Leaders, Good, EXACT),
+            Self::Leaders(..) => (R::Leaders, T::Leaders, Good, EXACT),
             Self::FirstTry(_) => (R::FirstTry, T::Requests, Good, EXACT),
             Self::Latency(_) => (R::Latency, T::Latency, Good, NEAR),
             Self::Convergence(_) => (R::Latency, T::Latency, Good, NEAR),

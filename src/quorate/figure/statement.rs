@@ -3,7 +3,7 @@
 mod timing;
 
 use super::{Figure, QuorumPicture};
-use crate::cause::{Reason, RunExplainer, outage_reason};
+use crate::cause::{RunExplainer, outage_reason};
 use crate::explain::{RunFact, Tone, configuration_facts, facts};
 use crate::model::{Lang, NodeSet, Span, Time};
 use crate::scenario::{LocalizedText, Scenario, words};
@@ -232,18 +232,13 @@ impl StatementBuilder<'_> {
     fn can_any_quorum_serve_writes(&self, crashes: u32) -> bool {
         let (scenario, mut servers) = (self.scenario, NodeSet::EMPTY);
         for change in self.run.write_paths() {
-            // Byzantine protocols replace their coordinator.
-            if !change.path.participants.is_empty()
-                || change.path.coordinator.is_some() && scenario.spec().byzantine.is_none()
-            {
-                return false;
-            }
             let may_lead = self.summary.leaders.is_empty() || change.rule.voters().contains(change.node);
             if change.path.is_server && may_lead && scenario.priorities.get(change.node.index()) != Some(&0) {
                 servers = servers.or(NodeSet::only(change.node));
             }
         }
-        servers.minus(scenario.arbiters).len() > crashes as usize
+        !self.summary.configuration.needs_specific_nodes
+            && servers.minus(scenario.arbiters).len() > crashes as usize
     }
 
     /// Describes a lost write, a violation, a stale read or a split brain.
@@ -300,9 +295,9 @@ impl StatementBuilder<'_> {
     /// Appends the leader change to a clause about lost writes, if the same change explains all of them.
     fn with_cause_of_loss(&self, lost: LocalizedText) -> LocalizedText {
         let mut writes = self.summary.requests.iter().filter(|request| request.is_lost);
-        match [writes.next(), writes.next_back()]
-            .map(|write| write.map(|write| self.cause_explainer.lost_write(write).map(|lost| lost.successor)))
-        {
+        match [writes.next(), writes.next_back()].map(|write| {
+            write.map(|write| self.cause_explainer.lost_write(write).map(|(successor, _)| successor))
+        }) {
             [Some(Some(node)), None] => words!("{lost}, because {node} takes over without it", lost, node),
             [Some(Some(node)), Some(last)] if last == Some(node) => {
                 words!("{lost}, because {node} takes over without them", lost, node)
@@ -358,19 +353,15 @@ impl StatementBuilder<'_> {
         let (.., cause) = outage.merged_periods().into_iter().rfind(|(from, ..)| *from <= at)?;
         let cause = if outage.end_event.is_some() { outage.cause() } else { cause };
         // These reasons say more than the outage's cause, which would only be a symptom.
-        let reason = outage_reason(self.scenario, self.run, at).filter(|own| {
-            outage.end_event.is_none()
-                && matches!(
-                    own,
-                    Reason::Shortfall(_) | Reason::OnlyArbiters { .. } | Reason::NeverStands { .. }
-                )
-        });
-        let label = if let Some(Reason::OnlyArbiters { .. }) = reason {
-            words!("leader cannot commit")
-        } else {
-            words!("writes stop")
+        let reason = outage_reason(self.scenario, self.run, at);
+        let failure =
+            reason.filter(|own| outage.end_event.is_none() && own.adds_to_cause).map(|own| own.clause);
+        // An arbiter can keep a leader in office.
+        let has_leader = summary.leaders.last().is_some_and(|leader| leader.until.is_none());
+        let label = match failure.is_some() && has_leader && !self.scenario.arbiters.is_empty() {
+            true => words!("leader cannot commit"),
+            false => words!("writes stop"),
         };
-        let failure = reason.map(|reason| LocalizedText::each(|lang| reason.clause(lang)));
         let cause = LocalizedText::each(|lang| outage::cause(cause, lang));
         let what = match (summary.shards.len(), self.scenario.sites.len()) {
             (2.., _) => words!("writes to one shard stop"),
@@ -398,11 +389,11 @@ impl StatementBuilder<'_> {
     /// Describes the decision of a protocol that has no log.
     fn describe_result(&self) -> Option<OutcomeStatement> {
         let (result, at) = self.summary.result.as_ref()?;
-        if let Some(step) = self.cause_explainer.step_after_lease_expiry() {
+        if let Some((sentence, at)) = self.cause_explainer.step_after_lease_expiry() {
             return Some(OutcomeStatement {
-                sentence: step.text,
+                sentence,
                 label: words!("lease expires"),
-                at: step.at,
+                at,
                 tone: GOOD_TONE_CLASS,
             });
         }

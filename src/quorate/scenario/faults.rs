@@ -41,7 +41,7 @@ impl Scenario {
 
     /// Returns how many faults at the start of the list form one site-wide fault, or 1 if they do not. Such faults
     /// cover the site's nodes in order and are otherwise identical.
-    pub(super) fn site_fault_len(&self, faults: &[Fault]) -> usize {
+    pub(crate) fn site_fault_len(&self, faults: &[Fault]) -> usize {
         let Some(first) = faults.first() else { return 1 };
         let site =
             first.kind.node().and_then(|node| self.sites.iter().find(|site| site.nodes.contains(node)));

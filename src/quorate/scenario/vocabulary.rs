@@ -209,9 +209,10 @@ pub(super) fn aliases(run: &Scenario, lang: Lang) -> Vec<Alias> {
     }
     let mut protect = |name: &str| add(AliasScope::GeneratedText, name, name);
     // A citation may begin with a shorter citation or with the protocol's name, so the longest is tried first.
-    let mut citations = Vec::from_iter(run.spec().rules.iter().map(|rule| rule.cite));
+    let mut citations =
+        Vec::from_iter(run.spec().rules.iter().map(|rule| crate::wording::source(rule.cite, lang)));
     citations.sort_by_cached_key(|cite| cite.len() as u64);
-    citations.into_iter().rev().for_each(&mut protect);
+    citations.iter().rev().for_each(|cite| protect(cite));
     protect(run.spec().name.get(lang));
     for site in &run.sites {
         protect(&site.name);

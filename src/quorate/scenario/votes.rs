@@ -5,7 +5,6 @@
 
 use super::Scenario;
 use crate::model::{NodeId, NodeSet, Rule, Spec};
-use crate::quorum::find_disjoint_quorums;
 use crate::sim::{PlannedReconfiguration, ReconfigurationMethod};
 use crate::verdict::{MissingQuorumOverlap, QuorumConfiguration};
 
@@ -104,18 +103,16 @@ impl Scenario {
             return None;
         }
         let new = self.starting_with(&change.rule).rules();
-        let pairs = self.spec().must_meet.iter().flat_map(|pair| [(pair.a, pair.b), (pair.b, pair.a)]);
         let earlier = self.changes.iter().rev().filter(|other| other.at < change.at);
         let earlier = earlier.map(|other| self.starting_with(&other.rule).rules());
         earlier
             .chain(std::iter::once_with(|| self.rules()))
             .find_map(|old| {
-                let mut groups = old.iter().zip(&new);
-                groups.find_map(|(old, new)| {
-                    pairs.clone().find_map(|(a, b)| find_disjoint_quorums(old, a, new, b))
-                })
+                old.iter()
+                    .zip(&new)
+                    .find_map(|(old, new)| crate::verdict::find_missing_overlap(self.spec(), old, new))
             })
-            .map(Into::into)
+            .map(|missing| missing.quorums)
     }
 
     /// Returns how the protocol changes weights while it runs: through its log if it can, and otherwise by hand.

@@ -4,14 +4,12 @@
 //! The result depends only on these two scenarios, so it is the same after an undo, after a reload and in a shared
 //! link.
 //!
-//! When a link is opened, the original run is computed in the background. The cause of a difference is computed in
-//! later frames than the comparison, so that it does not slow down a drag.
+//! The original run is computed once, in the background, and kept for its bars.
 
 use super::changes::EditScope;
 use super::{Applied, DisplayedRun, History, Rejected, Selection, Session, SetupEdit, Side, WORK_PER_SLICE};
-use crate::cause::{self, Cause};
-use crate::explain::{Luck, RunComparison};
-use crate::model::sliced::SlicedComputation;
+use crate::cause::{Cause, RunExplainer};
+use crate::explain::RunComparison;
 use crate::model::{Lang, Time};
 use crate::scenario::{
     LocalizedText, Parameter, Scenario, ScenarioDifference, View, from_json, is_short, to_json,
@@ -41,30 +39,8 @@ pub struct WhatChanged {
     pub is_failing_or_unsafe: bool,
     /// The kind of diagram that best shows the main effect of the edits.
     pub view: View,
-    /// The explanation of why the edits had their main effect. While a new explanation is being computed, this is
-    /// still the previous one.
-    pub cause: Rc<Cause>,
-    /// Whether the explanation of the edits' main effect is still being computed.
-    pub is_cause_pending: bool,
-}
-
-impl WhatChanged {
-    /// Replaces the comparison, and updates the headline and view to match.
-    fn with_comparison(self, comparison: RunComparison) -> Self {
-        let view = if comparison.is_about_overlap() { View::Quorums } else { View::Scene };
-        let headline = LocalizedText::each(|lang| comparison.headline(lang));
-        let summary = LocalizedText::each(|lang| {
-            let cost =
-                comparison.trade_off(lang).map(|cost| [lang.marks().space, &cost.label, &cost.text].concat());
-            headline.get(lang).to_owned() + &cost.unwrap_or_default()
-        });
-        Self { headline, summary, view, comparison, ..self }
-    }
-
-    /// Returns the time that best shows the main effect of the edits.
-    fn moment(&self) -> Time {
-        self.cause.moment.filter(|_| !self.is_cause_pending).unwrap_or_else(|| self.comparison.moment())
-    }
+    /// The edits in words, and the evidence for their main effect.
+    pub cause: Cause,
 }
 
 /// The unedited run with which a displayed run is compared.
@@ -72,14 +48,10 @@ struct BaselineRun {
     /// The session's baseline scenario, from which `scenario` was derived.
     source_scenario: Rc<Scenario>,
     scenario: Rc<Scenario>,
-    /// The run, while it is still being computed.
+    /// The run, unless it is large and its summary was already known.
     run: Option<Box<dyn SimulatedRun>>,
+    /// The summary, once the run is finished.
     summary: Option<Arc<RunSummary>>,
-    /// Whether the unedited run is short enough to be rerun when searching for the cause of an edit's effect.
-    is_short: bool,
-    /// The incremental search for why the edited run differs from the unedited run, and for which differences are
-    /// due to chance.
-    cause_search: Option<SlicedComputation<(Luck, Cause)>>,
 }
 
 impl BaselineRun {
@@ -88,33 +60,7 @@ impl BaselineRun {
         if self.scenario.has_numbered_messages() {
             self.scenario = Rc::new(self.scenario.with_names(run.trace()));
         }
-        (self.summary, self.is_short) = (Some(RunSummary::of(run)), is_short(run));
-    }
-
-    /// Continues searching for the cause of an edit's effect while `in_time` returns true. Returns `known`, updated
-    /// with the cause if the search has finished.
-    fn continue_cause_search(
-        &mut self,
-        cause_search: Option<SlicedComputation<(Luck, Cause)>>,
-        known: &Rc<WhatChanged>,
-        in_time: &mut dyn FnMut() -> bool,
-    ) -> Rc<WhatChanged> {
-        self.cause_search = cause_search;
-        while let Some(cause_search) = &mut self.cause_search {
-            if let Some((luck, cause)) = cause_search.run_slice() {
-                self.cause_search = None;
-                let RunComparison { original, edited, .. } = known.comparison.clone();
-                let explained = WhatChanged {
-                    cause: Rc::new(cause),
-                    is_cause_pending: false,
-                    ..WhatChanged::clone(known)
-                };
-                return Rc::new(explained.with_comparison(RunComparison::with_luck(original, edited, &luck)));
-            } else if !in_time() {
-                break;
-            }
-        }
-        Rc::clone(known)
+        self.summary = Some(RunSummary::of(run));
     }
 }
 
@@ -136,14 +82,12 @@ pub(super) struct Comparisons {
 }
 
 impl Comparisons {
-    /// Returns whether an unedited run, or the cause of an edit's effect, is still being computed.
+    /// Returns whether an unedited run is still being computed.
     pub(super) fn has_work(&self) -> bool {
-        self.is_computing_original()
-            || self.baseline_runs.iter().flatten().any(|original| original.cause_search.is_some())
-    }
-
-    fn is_computing_original(&self) -> bool {
-        self.baseline_runs.iter().flatten().any(|original| original.run.is_some())
+        self.baseline_runs
+            .iter()
+            .flatten()
+            .any(|original| original.run.is_some() && original.summary.is_none())
     }
 
     /// Discards the unedited runs and the results of comparing them with the edited runs.
@@ -191,8 +135,8 @@ impl Session {
         self.baseline().is_none_or(|baseline| Rc::ptr_eq(baseline, &self.scenario))
     }
 
-    /// Prepares the comparison before an edit. If the displayed runs are the originals, their summaries are saved
-    /// to avoid recomputing them.
+    /// Prepares the comparison before an edit. If a displayed run is a large original, its summary is saved to
+    /// avoid recomputing it.
     pub(super) fn prepare_comparison(&mut self, moves_playhead: bool) {
         let moves_playhead = moves_playhead && !self.is_live();
         let state = &mut self.comparisons;
@@ -203,9 +147,10 @@ impl Session {
         }
         for side in [Side::First, Side::Second] {
             let mut original = self.take_original(side);
-            if let Some((original, displayed)) = original
-                .as_mut()
-                .zip(self.lab(side).filter(|displayed| displayed.progress_fraction().is_none()))
+            if let Some((original, displayed)) =
+                original.as_mut().zip(self.lab(side).filter(|displayed| {
+                    displayed.progress_fraction().is_none() && !is_short(displayed.run())
+                }))
             {
                 original.finish(displayed.run());
             }
@@ -246,8 +191,6 @@ impl Session {
                     scenario: Rc::new(scenario),
                     run: None,
                     summary: None,
-                    is_short: false,
-                    cause_search: None,
                 })
             })
     }
@@ -258,7 +201,7 @@ impl Session {
         original: &mut BaselineRun,
         in_time: &mut dyn FnMut() -> bool,
     ) -> Option<Rc<WhatChanged>> {
-        let (run, cause_search) = (original.run.take(), original.cause_search.take());
+        let unfinished = original.run.take_if(|_| original.summary.is_none());
         let displayed: &DisplayedRun = self.lab(side)?;
         let known = self.comparisons.results[side as usize].clone();
         let known = known.filter(|known| {
@@ -267,11 +210,11 @@ impl Session {
         if self.is_unchanged() {
             return None;
         } else if displayed.progress_fraction().is_some() {
-            original.run = run;
+            original.run = unfinished.or(original.run.take());
             return known.filter(|_| displayed.pending_run.is_some());
         }
         if original.summary.is_none() {
-            let mut run = run.or_else(|| {
+            let mut run = unfinished.or_else(|| {
                 self.diff_scenarios(&original.scenario, &displayed.scenario).map(|_| original.scenario.run())
             })?;
             while ServiceStatus::advance_run_and_check(&mut *run, WORK_PER_SLICE) == Progress::Running {
@@ -281,51 +224,34 @@ impl Session {
                 }
             }
             original.finish(&*run);
+            original.run = Some(run);
         }
         let (resized, edits) = self.diff_scenarios(&original.scenario, &displayed.scenario)?;
         let is_current =
             |known: &&Rc<WhatChanged>| Rc::ptr_eq(&known.edited, &displayed.scenario) && known.edits == edits;
-        if let Some(known) = known
-            .as_ref()
-            .filter(is_current)
-            .filter(|known| !known.is_cause_pending || cause_search.is_some())
-        {
-            return Some(original.continue_cause_search(cause_search, known, in_time));
+        if let Some(known) = known.as_ref().filter(is_current) {
+            return Some(Rc::clone(known));
         }
-        // Reuse the previous finding of which effects are due to chance, so that the headline does not flicker
-        // during a drag.
-        let (luck, cause) =
-            known.map(|known| (known.comparison.luck.clone(), Rc::clone(&known.cause))).unwrap_or_default();
-        let is_cause_pending =
-            original.is_short && is_short(displayed.run()) && !displayed.scenario.has_script();
-        let luck = if is_cause_pending { luck } else { Luck::default() };
-        let comparison =
-            RunComparison::with_luck(original.summary.clone()?, RunSummary::of(displayed.run()), &luck);
-        let edited = Rc::clone(&displayed.scenario);
-        let cause = if is_cause_pending {
-            cause
-        } else {
-            Rc::new(Cause::from_edited_run(&comparison, &edited, displayed.run()))
-        };
-        original.cause_search = is_cause_pending.then(|| {
-            let (original, edited) =
-                (Rc::new(self.with_pinned_thresholds(&original.scenario)), Rc::clone(&edited));
-            cause::analyse_edit(cause::ComparedScenarios { original, edited, comparison: comparison.clone() })
+        let comparison = RunComparison::new(original.summary.clone()?, RunSummary::of(displayed.run()));
+        let before = original.run.as_ref().map(|run| RunExplainer::new(&original.scenario, &**run));
+        let now = RunExplainer::new(&displayed.scenario, displayed.run());
+        let headline = LocalizedText::each(|lang| comparison.headline(lang));
+        let summary = LocalizedText::each(|lang| {
+            let cost =
+                comparison.trade_off(lang).map(|cost| [lang.marks().space, &cost.label, &cost.text].concat());
+            headline.get(lang).to_owned() + &cost.unwrap_or_default()
         });
-        let (original, headline, view) = (Rc::new(resized), LocalizedText::default(), View::Scene);
-        let changed = WhatChanged {
-            original,
-            edited,
+        Some(Rc::new(WhatChanged {
+            cause: Cause::new(&comparison, (&resized, &edits), before.as_ref(), &now),
+            original: Rc::new(resized),
+            edited: Rc::clone(&displayed.scenario),
             edits,
-            comparison: comparison.clone(),
             headline,
-            summary: LocalizedText::default(),
+            summary,
             is_failing_or_unsafe: comparison.is_alarming(),
-            view,
-            cause,
-            is_cause_pending,
-        };
-        Some(Rc::new(changed.with_comparison(comparison)))
+            view: if comparison.is_about_overlap() { View::Quorums } else { View::Scene },
+            comparison,
+        }))
     }
 
     /// Returns the resized original and the edits relative to it, or `None` if there are no edits. Everything that
@@ -345,7 +271,7 @@ impl Session {
 
     /// Returns the time of the edits' main effect, if the headline that describes it is displayed.
     pub(super) fn headline_moment(&self) -> Option<Time> {
-        self.what_changed_for_headline().map(|changed| changed.moment())
+        self.what_changed_for_headline().map(|changed| changed.cause.moment)
     }
 
     /// Reverts one edit to the focused run, if that edit is still present.
@@ -383,9 +309,6 @@ impl Session {
 }
 
 fn update_comparisons(session: &mut Session, in_time: &mut dyn FnMut() -> bool) {
-    // The cause arrives after the headline, and the playhead follows it unless the reader has moved on.
-    let provisional =
-        session.what_changed().filter(|changed| changed.is_cause_pending).and(session.headline_moment());
     for side in [Side::First, Side::Second] {
         let mut original = session.take_original(side);
         let result =
@@ -396,14 +319,11 @@ fn update_comparisons(session: &mut Session, in_time: &mut dyn FnMut() -> bool) 
             (original, result);
     }
     session.changed.progress |= !session.comparisons.has_work();
-    if session.computing().is_some() || session.comparisons.is_computing_original() {
+    if session.computing().is_some() || session.comparisons.has_work() {
         return;
     }
     // Do not move the playhead in the Details view, or while a node's menu is open.
-    let follows_cause =
-        provisional == Some(session.playback.target_time) && provisional != session.headline_moment();
-    let may_move = (std::mem::take(&mut session.comparisons.moves_playhead)
-        || follows_cause && !session.is_live())
+    let may_move = std::mem::take(&mut session.comparisons.moves_playhead)
         && session.narrator.reader.answers
         && !matches!(session.selection, Selection::Node(_));
     if let Some(at) = session.headline_moment().filter(|_| may_move) {

@@ -22,6 +22,8 @@ pub struct LiveFigures {
     /// How many more nodes may crash, whichever they are, and still leave a quorum. It is `None` if there is no quorum, or
     /// if votes alone do not determine the number.
     pub spare_crashes: Option<u32>,
+    /// The only node whose crash would stop the cluster, if there is exactly one.
+    pub essential_node: Option<NodeId>,
 }
 
 /// Where the quorum of a write comes from, in a cluster with several sites. Sites are given by index.
@@ -29,6 +31,8 @@ pub struct LiveFigures {
 pub struct WriteRoute {
     /// The site of the node that handles the writes.
     pub home: usize,
+    /// The site of the node that answers the client. It forwards the writes if it is not in the home site.
+    pub entry: usize,
     /// The farthest site that a quorum needs, or `None` if the home site is enough.
     pub waits_for: Option<usize>,
     /// Whether the other sites have no quorum without the home site.
@@ -66,7 +70,12 @@ impl StatusContext<'_> {
             ),
             Some(_) | None => count(connectivity),
         });
+        let running = self.running_nodes(|_| spare_crashes == Some(Some(0)));
+        let mut essential = running.iter().filter(|node| {
+            !connectivity.survives_with(running.minus(NodeSet::only(*node)), &self.summary.shards)
+        });
         LiveFigures {
+            essential_node: essential.next().filter(|_| essential.next().is_none()),
             write_time: self.last_write(at).map(|(_, time)| time),
             spare_crashes: spare_crashes.flatten(),
         }
@@ -104,7 +113,8 @@ impl StatusContext<'_> {
             self.has_votes() && !self.scenario.latencies.is_empty() && self.summary.shards.len() == 1
         })?;
         let node = leaders.iter().next().or(self.run.spec().byzantine.is_none().then_some(asked))?;
-        let home = sites.iter().position(|site| site.nodes.contains(node))?;
+        let site_of = |node| sites.iter().position(|site| site.nodes.contains(node));
+        let (home, entry) = (site_of(node)?, site_of(asked)?);
         let round_trip =
             |site: &Site| Some(2 * self.run.plan().link_delay(node, site.nodes.iter().next()?).bounds().0.0);
         let others = sites.iter().enumerate().filter(|(index, _)| *index != home);
@@ -114,7 +124,13 @@ impl StatusContext<'_> {
         let is_home_essential = !connectivity
             .survives_with(NodeSet::full(self.frame.nodes.len()).minus(used), &self.summary.shards);
         if connectivity.can_write_within(node, used) {
-            return Some(WriteRoute { home, waits_for: None, is_home_essential, helpful_weight: None });
+            return Some(WriteRoute {
+                home,
+                entry,
+                waits_for: None,
+                is_home_essential,
+                helpful_weight: None,
+            });
         }
         let (us, farthest) = others.iter().find(|(_, index)| {
             used = used.or(sites[*index].nodes);
@@ -124,6 +140,7 @@ impl StatusContext<'_> {
         // A write that was faster shows that the protocol does not need this quorum.
         (time.0 >= *us).then_some(WriteRoute {
             home,
+            entry,
             waits_for: Some(*farthest),
             is_home_essential,
             helpful_weight,

@@ -167,9 +167,19 @@ impl StatusContext<'_> {
                 )
             }
             ServiceState::Unconfirmed => leads.clone().unwrap_or(waiting),
-            ServiceState::Serving => match facts.route.map(|route| (route.home, route.waits_for)) {
-                Some((_, Some(far))) => said!(lang, "every write waits for {site}", site = site(far)),
-                Some((home, None)) => said!(lang, "writes wait only for {site}", site = site(home)),
+            ServiceState::Serving => match facts.route {
+                Some(WriteRoute { waits_for: Some(far), .. }) => {
+                    said!(lang, "every write waits for {site}", site = site(far))
+                }
+                Some(WriteRoute { home, entry, .. }) if entry != home => said!(
+                    lang,
+                    "writes travel from {entry} to the leader in {site} and back",
+                    entry = site(entry),
+                    site = site(home)
+                ),
+                Some(WriteRoute { home, .. }) => {
+                    said!(lang, "writes wait only for {site}", site = site(home))
+                }
                 None => after_leader(text!("{leads}, and {clause}"), succeed),
             },
             ServiceState::Failing if facts.is_client_misdirected => {
@@ -223,10 +233,13 @@ impl StatusContext<'_> {
         ));
         clauses.extend(facts.route.and_then(|route| self.describe_cost(route, lang)));
         let stale = [
-            text!("{nodes} still believes that it leads, but cannot complete a new request"),
-            text!("{nodes} still believe that they lead, but cannot complete a new request"),
+            text!("{nodes} still believes that it leads, but cannot complete a new write"),
+            text!("{nodes} still believe that they lead, but cannot complete a new write"),
         ];
-        clauses.extend(clause_about_nodes(facts.stale_leaders, stale, lang));
+        clauses.extend(clause_about_nodes(facts.stale_leaders.minus(facts.falling_back), stale, lang));
+        clauses.extend(facts.falling_back.iter().map(|node| {
+            said!(lang, "{node} still believes that it leads, and can acknowledge writes alone once it stops waiting for replicas", node)
+        }));
         clauses.extend(match self.suggest_manual_failover(facts) {
             Some(Suggestion::Follow(node, _)) => {
                 Some(said!(lang, "{node} does not replicate from the new leader", node))

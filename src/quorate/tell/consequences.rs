@@ -3,7 +3,7 @@
 //! A consequence belongs to an event, and is added to the caption of that event's main record.
 
 use super::{NARRATIONS_PER_EVENT_KIND, NarrationStep, NarrationSubject};
-use crate::cause::{Reason, RunExplainer, outage_reason};
+use crate::cause::{RunExplainer, outage_reason};
 use crate::check::ServiceStatus;
 use crate::model::{Lang, NoticeLevel, OutageCause, Time, said};
 use crate::scenario::Scenario;
@@ -215,6 +215,7 @@ pub(super) fn extend_caption(
             let (writes, cause) =
                 (describe_affected_writes(outage, run, lang), outage::cause(phase.cause, lang));
             text.push(match phase.from.0 == outage.start_time() {
+                true if phase.cause == OutageCause::Other => said!(lang, "{writes} are unavailable.", writes),
                 true => said!(lang, "{writes} are unavailable because {cause}.", writes, cause),
                 false => {
                     said!(lang, "{writes} are still unavailable, this time because {cause}.", writes, cause)
@@ -226,11 +227,7 @@ pub(super) fn extend_caption(
             });
             // An outage that never ends is explained in the final caption instead.
             let reason = outage.end_event.and_then(|_| outage_reason(scenario, run, phase.from.0));
-            // Any other reason only repeats the cause.
-            let reason = reason.filter(|own| {
-                matches!(own, Reason::Shortfall(_) | Reason::OnlyArbiters { .. } | Reason::NeverStands { .. })
-            });
-            details.extend(reason.map(|reason| sentence(reason.clause(lang), lang)));
+            details.extend(reason.filter(|own| own.adds_to_cause).map(|reason| reason.sentence(lang)));
         } else if outage.end_event == Some(event) {
             text.push(describe_recovery(outage, run, lang));
         }
@@ -383,7 +380,7 @@ pub(super) fn extend_final_caption(
         ServiceStatus::Serving | ServiceStatus::Untested => None,
     });
     caption.text = sentences.join(lang.marks().space);
-    let cause = outage_reason(scenario, run, summary.end).map(|reason| sentence(reason.clause(lang), lang));
+    let cause = outage_reason(scenario, run, summary.end).map(|reason| reason.sentence(lang));
     // Averaging protocols, and protocols that have already decided, accept no writes and therefore have no outages.
     let missed = || Some(run.stuck().last().filter(|_| summary.is_stuck())?.witness.sentence(lang));
     // Omit the cause if the scenario has goals, because their results are narrated without technical terms.

@@ -2,7 +2,7 @@
 
 use crate::model::{COPIES, NodeId, NodeSet, Rule, Spec, Text};
 use crate::quorum::{QuorumCrashTolerance, find_disjoint_quorums, fork_sides, survival};
-use crate::sim::SimulatedRun;
+use crate::sim::{ReconfigurationMethod, SimulatedRun};
 
 /// Two quorums that are required to overlap but are disjoint.
 #[derive(Clone, Copy, Debug)]
@@ -13,6 +13,8 @@ pub struct MissingQuorumOverlap {
     pub consequence: Text,
     /// Whether both are quorums of the same phase.
     pub is_same_phase: bool,
+    /// Whether the first is a quorum from before a change by hand.
+    pub is_across_change: bool,
 }
 
 /// The quorum rules of a cluster. They are analysed on demand because the analysis can be slow.
@@ -23,12 +25,16 @@ pub struct QuorumConfiguration {
     rules: Vec<Rule>,
     /// Whether the protocol acknowledges a write only after a quorum, as defined by `rules`, has accepted it.
     writes_need_quorums: bool,
+    /// Whether writes also need a coordinator or participants, which no quorum can replace.
+    pub(crate) needs_specific_nodes: bool,
+    /// The earlier rules whose quorums must overlap with those of `rules`, because a change by hand replaced them.
+    replaced: Vec<Rule>,
 }
 
 impl PartialEq for QuorumConfiguration {
     fn eq(&self, other: &Self) -> bool {
         let key = |this: &Self| (this.spec.map(|spec| spec.id), this.writes_need_quorums);
-        key(self) == key(other) && self.rules == other.rules
+        key(self) == key(other) && (&self.rules, &self.replaced) == (&other.rules, &other.replaced)
     }
 }
 
@@ -36,7 +42,13 @@ impl Eq for QuorumConfiguration {}
 
 impl QuorumConfiguration {
     pub(crate) const fn new(spec: &'static Spec, rules: Vec<Rule>) -> Self {
-        Self { spec: Some(spec), rules, writes_need_quorums: false }
+        Self {
+            spec: Some(spec),
+            rules,
+            writes_need_quorums: false,
+            needs_specific_nodes: false,
+            replaced: Vec::new(),
+        }
     }
 
     pub(super) fn from_run(run: &dyn SimulatedRun) -> Self {
@@ -48,19 +60,40 @@ impl QuorumConfiguration {
         let needs_quorums = first().any(|change| change.path.quorum_phase_mask != 0) && !has_copies;
         Self {
             writes_need_quorums: needs_quorums && !run.spec().phases.is_empty(),
+            needs_specific_nodes: run.write_paths().iter().any(|change| {
+                // Byzantine protocols replace their coordinator.
+                !change.path.participants.is_empty()
+                    || change.path.coordinator.is_some() && run.spec().byzantine.is_none()
+            }),
             ..Self::new(run.spec(), rules)
         }
+    }
+
+    /// Returns the configuration after each change of weights that a run makes, given the one with which it starts.
+    pub(super) fn after_changes(&self, run: &dyn SimulatedRun) -> Vec<Self> {
+        let is_used = |rule: &Rule| {
+            run.write_paths().iter().any(|change| change.rule.next().unwrap_or(&change.rule) == rule)
+        };
+        let (mut earlier, mut later) = (self.rules.clone(), Vec::new());
+        for change in run.plan().changes.iter().filter(|change| change.at <= run.computed()) {
+            let is_by_hand = change.by == ReconfigurationMethod::Hand;
+            if self.rules.len() == 1 && (is_by_hand || is_used(&change.rule)) {
+                let replaced = if is_by_hand { earlier.clone() } else { Vec::new() };
+                later.push(Self { rules: vec![change.rule.clone()], replaced, ..self.clone() });
+                earlier.push(change.rule.clone());
+            }
+        }
+        later
     }
 
     /// Returns the first pair of quorums that are required to overlap but are disjoint.
     #[must_use]
     pub(crate) fn disjoint_quorums(&self) -> Option<MissingQuorumOverlap> {
-        self.rules.iter().find_map(|rule| {
-            let rule = rule.with_twins(&[]);
-            self.spec?.must_meet.iter().find_map(|pair| {
-                let quorums = find_disjoint_quorums(&rule, pair.a, &rule, pair.b)?.into();
-                Some(MissingQuorumOverlap { quorums, consequence: pair.why, is_same_phase: pair.a == pair.b })
-            })
+        let own = self.rules.iter().map(|rule| (rule, rule, false));
+        let across = self.replaced.iter().rev().map(|old| (old, &self.rules[0], true));
+        own.chain(across).find_map(|(old, new, is_across_change)| {
+            let quorums = find_missing_overlap(self.spec?, &old.with_twins(&[]), &new.with_twins(&[]))?;
+            Some(MissingQuorumOverlap { is_across_change, ..quorums })
         })
     }
 
@@ -97,13 +130,6 @@ impl QuorumConfiguration {
             found.push((node, rule.weight_of(node).0));
         }
         Some((found, needed))
-    }
-
-    /// Whether every phase needs all nodes, whatever their weights.
-    pub(crate) fn is_unanimous(&self) -> bool {
-        self.spec.is_some_and(|spec| {
-            !spec.phases.is_empty() && spec.phases.iter().all(|phase| phase.is_unanimous())
-        })
     }
 
     /// Returns the quorum threshold and the total votes, or `None` unless all phases and nodes use the same threshold.
@@ -148,4 +174,18 @@ impl QuorumConfiguration {
             self.rules.iter().filter(|_| self.writes_need_quorums).map(of_rule).collect::<Option<_>>()?;
         each.into_iter().reduce(|one, other| (one.0.min(other.0), one.1.min(other.1)))
     }
+}
+
+/// Returns a quorum of `old` and a quorum of `new` that the protocol requires to overlap, if they are disjoint.
+pub(crate) fn find_missing_overlap(spec: &Spec, old: &Rule, new: &Rule) -> Option<MissingQuorumOverlap> {
+    spec.must_meet.iter().find_map(|pair| {
+        let quorums = find_disjoint_quorums(old, pair.a, new, pair.b)
+            .or_else(|| (old != new).then(|| find_disjoint_quorums(old, pair.b, new, pair.a))?)?;
+        Some(MissingQuorumOverlap {
+            quorums: quorums.into(),
+            consequence: pair.why,
+            is_same_phase: pair.a == pair.b,
+            is_across_change: false,
+        })
+    })
 }

@@ -195,6 +195,29 @@ impl<'a> Connectivity<'a> {
         }))
     }
 
+    /// Returns the running server that an outage's `cause` is about, or else the one that reaches the most nodes, with its
+    /// write path and quorum rule.
+    pub(crate) fn best_placed_server(
+        &self,
+        shard: NodeSet,
+        cause: OutageCause,
+    ) -> Option<(NodeId, WritePath, &'a Rule)> {
+        let nodes = shard.iter().map(|id| &self.nodes[id.index()]);
+        let servers = nodes.filter(|node| node.path.is_server && !node.reachable.is_empty());
+        let best = servers.min_by_key(|node| {
+            let blocker = self.write_blocker(node, node.reachable, u8::MAX);
+            let is_meant =
+                blocker == Some(cause) || node.is_leader && self.leader_write_blocker(node) == Some(cause);
+            (!is_meant, !(is_meant && node.is_leader), blocker.is_some(), usize::MAX - node.reachable.len())
+        })?;
+        Some((best.id, best.path, best.rule))
+    }
+
+    /// Returns whether a primary acknowledges writes by itself once it has waited long enough for its replicas.
+    pub(crate) fn falls_back(&self, node: NodeId) -> bool {
+        matches!(self.nodes[node.index()].path.on_demand, Some(OnDemandRecovery::Fallback(_)))
+    }
+
     /// Returns the connectivity if only `kept` were running.
     fn restricted_to(&self, kept: NodeSet) -> Self {
         let mut rest = self.clone();
@@ -429,9 +452,14 @@ impl<'a> Connectivity<'a> {
         let phases = (0..rule.phases().min(8))
             .filter(|phase| (phases & node.path.quorum_phase_mask) >> phase & 1 == 1);
         if let Some(phase) = phases.clone().find(|phase| !rule.is_quorum(*phase, voters)) {
-            return Some(OutageCause::NoQuorum(
-                rule.phase_expr(phase).is_none().then(|| rule.count(phase, voters)),
-            ));
+            // Nodes that vote no are reachable all the same. If they would complete a quorum, the supporters are awaited.
+            let reached = if node.path.may_vote_no { node.reachable } else { voters };
+            return Some(match rule.is_quorum(phase, reached) {
+                true => OutageCause::WaitingForReplica(node.path.voters.and(rule.voters()).minus(reached)),
+                false => OutageCause::NoQuorum(
+                    rule.phase_expr(phase).is_none().then(|| rule.count(phase, reached)),
+                ),
+            });
         }
         let reach = match coordinator {
             Some(coordinator) if !rule.identities(node.reachable).contains(coordinator) => {

@@ -50,6 +50,16 @@ impl ImpairmentKind {
     }
 }
 
+/// Returns the senders and receivers of a link fault, without a sole node of one end at the other end. A node can always
+/// reach itself.
+pub(crate) fn link_ends(from: NodeSet, to: NodeSet) -> (NodeSet, NodeSet) {
+    if from.len() == 1 {
+        (from, to.minus(from))
+    } else {
+        (if to.len() == 1 { from.minus(to) } else { from }, to)
+    }
+}
+
 /// The effect and time range of a fault, simplified for use in explanations.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Impairment {
@@ -85,7 +95,8 @@ impl Impairment {
                 }
             }
             FaultKind::Cut { from, to } => {
-                ImpairmentKind::Unreachable(from, if from.len() == 1 { to.minus(from) } else { to })
+                let (from, to) = link_ends(from, to);
+                ImpairmentKind::Unreachable(from, to)
             }
             FaultKind::Slow { from, to, .. } => ImpairmentKind::Slow(unless_all(from), unless_all(to)),
             FaultKind::Loss { links, ppm } => {

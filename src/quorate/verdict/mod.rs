@@ -31,10 +31,12 @@ mod window;
 mod worst_moment;
 
 pub use crate::check::ServiceStatus;
+pub(crate) use configuration::find_missing_overlap;
 pub use configuration::{MissingQuorumOverlap, QuorumConfiguration};
 pub(crate) use connectivity::Connectivity;
 pub use elections::ElectionCount;
 pub(crate) use elections::{Elections, Expiry};
+pub(crate) use impairments::link_ends;
 pub use impairments::{Impairment, ImpairmentKind};
 pub use judgement::Judgement;
 pub use outages::{Outage, OutagePhase};

@@ -47,6 +47,8 @@ pub struct RunSummary {
     pub coverage_points: Vec<(&'static PropertySpec, Option<Time>)>,
     /// The quorum rules with which the run starts.
     pub configuration: QuorumConfiguration,
+    /// The quorum rules after each change of weights during the run.
+    pub later_configurations: Vec<QuorumConfiguration>,
     /// The time up to which the run is computed.
     pub end: Time,
 }
@@ -136,6 +138,7 @@ impl RunSummary {
         );
         let is_serving = service == ServiceStatus::Serving && !is_stuck;
         let ends_in_outage = outages.iter().any(|outage| outage.end_event.is_none());
+        let configuration = QuorumConfiguration::from_run(run);
         Self {
             recovery_time: (is_serving && ends_in_outage)
                 .then(|| ServiceStatus::recovery_time(run))
@@ -153,7 +156,8 @@ impl RunSummary {
             lock_holders,
             result,
             coverage_points,
-            configuration: QuorumConfiguration::from_run(run),
+            later_configurations: configuration.after_changes(run),
+            configuration,
             end: run.computed(),
         }
     }
@@ -166,6 +170,11 @@ impl RunSummary {
             .filter(|one| one.is_lost)
             .filter_map(|one| one.operation.command.op.value())
             .collect()
+    }
+
+    /// Returns the quorum rules with which the run starts, and those after each change.
+    pub(crate) fn configurations(&self) -> impl Iterator<Item = &QuorumConfiguration> {
+        [&self.configuration].into_iter().chain(&self.later_configurations)
     }
 
     /// Whether the verdict has a finding that the cluster is stuck.

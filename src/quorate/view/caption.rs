@@ -8,8 +8,8 @@ use crate::model::{
 use crate::quorum::Rule;
 use crate::sim::{ChangeKind, Frame, Record, RecordDetail, RecordKind, SimulatedRun, Trace};
 use crate::verdict::RunSummary;
-use crate::wording::fault;
 use crate::wording::timing::describe_settings_change;
+use crate::wording::{self, fault};
 
 /// Describes a change of settings. It is loaded lazily, because the first picture has no such change.
 pub(super) struct ChangeDescriber(fn(&dyn SimulatedRun, usize, Lang) -> String);
@@ -394,9 +394,9 @@ pub fn record_caption(record: &Record, run: &dyn SimulatedRun, lang: Lang) -> Ca
                     lang,
                     "{cite}. With a custom quorum rule, specific nodes are required, and each node counts \
                      as one vote.",
-                    cite = word.cite
+                    cite = wording::source(word.cite, lang)
                 ),
-                false => word.cite.to_owned(),
+                false => wording::source(word.cite, lang),
             };
             return Caption { text, small, ..Caption::default() };
         }

@@ -2,13 +2,13 @@
 
 use super::outcome::{about, mean, milestone, read_value, request};
 use super::phrases::sequence;
-use super::{fault, ms, sentence};
+use super::{ms, sentence};
 use crate::explain::{
-    ChangeEffect, Difference, Period, RunComparison, RunFact, Subject, Topic, failures, first_tries,
-    is_equivalent, new_failures, successes, unfinished,
+    ChangeEffect, Difference, RunComparison, RunFact, Topic, failures, first_tries, is_equivalent,
+    may_be_said, new_failures, successes, unfinished,
 };
 use crate::model::{Lang, NodeId, Text, said};
-use crate::verdict::{Impairment, RequestStatus, RunResult};
+use crate::verdict::{RequestStatus, RequestSummary, RunResult, RunSummary};
 
 /// The headline for two runs that do not differ.
 pub(crate) const SAME_OUTCOME: Text = text!("The outcome is the same.");
@@ -86,40 +86,13 @@ impl RunComparison {
         })
     }
 
-    /// The only fault that lasts exactly as long as the new outage, if the original has no outage with that cause.
-    fn stopping_fault(&self) -> Option<&Impairment> {
-        let mut own = self.focuses.iter().filter(|focus| !focus.is_of_original);
-        let period =
-            own.find_map(
-                |focus| if let Subject::Outage(period) = focus.subject { Some(period) } else { None },
-            )?;
-        let until = Some(period.until).filter(|until| *until < self.edited.end);
-        let mut faults =
-            self.edited.impairments.iter().filter(|fault| (fault.from, fault.until) == (period.from, until));
-        let is_new =
-            self.original.outages.iter().flat_map(Period::all).all(|old| old.cause.id() != period.cause.id());
-        faults.next().filter(|_| is_new && self.edited.shards.len() == 1 && faults.next().is_none())
-    }
-
-    /// Describes one difference. A new outage is described by its fault if exactly one fault coincides with it.
-    fn clause(&self, aspect: &Difference, lang: Lang) -> String {
-        if (aspect.topic(), aspect.effect) == (Topic::Outages, ChangeEffect::Worse)
-            && !matches!(aspect.edited, RunFact::InDoubt(_))
-            && let Some(fault) = self.stopping_fault()
-        {
-            let reads_fail = new_failures(&self.edited, &self.original).iter().any(|one| !one.is_write());
-            let text = if reads_fail {
-                text!("requests now stall while {fault}")
-            } else {
-                text!("writes now stop while {fault}")
-            };
-            return text.with(lang, &[("fault", &fault::state(fault.kind, lang))]);
-        }
-        self.contrast(aspect, lang)
+    /// Returns whether something holds in the edited run, and not in the original.
+    fn is_new(&self, holds_in: impl Fn(&RunSummary) -> bool) -> bool {
+        may_be_said(&*self.edited, Some(&*self.original), holds_in)
     }
 
     /// Returns a clause that contrasts a fact of the edited run with the same fact of the original.
-    fn contrast(&self, aspect: &Difference, lang: Lang) -> String {
+    fn clause(&self, aspect: &Difference, lang: Lang) -> String {
         let instead =
             |text: Text, before: u64, now: u64| text.with(lang, &[("before", &before), ("now", &now)]);
         match (&aspect.original, &aspect.edited) {
@@ -141,8 +114,12 @@ impl RunComparison {
             {
                 said!(lang, "the cluster ends up stuck, although all requests in this run succeed")
             }
-            (_, RunFact::Stuck(Some(true))) => said!(lang, "the cluster now gets stuck"),
-            (_, RunFact::Stuck(Some(false))) => said!(lang, "the cluster no longer gets stuck"),
+            (_, RunFact::Stuck(_)) if self.is_new(RunSummary::is_stuck) => {
+                said!(lang, "the cluster now gets stuck")
+            }
+            (_, RunFact::Stuck(_)) if self.is_new(|run| !run.is_stuck()) => {
+                said!(lang, "the cluster no longer gets stuck")
+            }
             (RunFact::Stale(before), RunFact::Stale(now)) if before.count.min(now.count) > 0 => instead(
                 text!("the number of stale reads goes from {before} to {now}"),
                 before.count as u64,
@@ -163,7 +140,7 @@ impl RunComparison {
                 };
                 text.with(lang, &[("event", &milestone(point, lang))])
             }
-            (_, RunFact::DisjointQuorums(Some(_))) => {
+            (RunFact::DisjointQuorums(None), RunFact::DisjointQuorums(Some(_))) => {
                 said!(lang, "quorums no longer overlap, so this configuration is unsafe")
             }
             (_, RunFact::CutOffSide(nodes, true)) => about(
@@ -180,22 +157,10 @@ impl RunComparison {
                 ms(*now),
             ),
             (_, RunFact::FirstTry(_)) => self.requests(aspect.effect, lang),
-            (_, RunFact::EndsInOutage(true)) => said!(lang, "the run now ends during an outage"),
-            (_, RunFact::EndsInOutage(false)) => said!(lang, "the run no longer ends during an outage"),
-            (_, RunFact::Outage(None)) => said!(lang, "there is no longer an outage"),
-            (RunFact::Outage(None), RunFact::Outage(Some((now, _)))) => {
-                said!(lang, "there is now an outage of {ms} ms", ms = ms(*now))
+            (_, RunFact::EndsInOutage(_)) if self.is_new(|run| !run.ends_in_outage()) => {
+                said!(lang, "the run no longer ends during an outage")
             }
-            (RunFact::Outage(Some((before, _))), RunFact::Outage(Some((now, _)))) => instead(
-                text!("the longest outage lasts {now} ms instead of {before} ms"),
-                ms(*before),
-                ms(*now),
-            ),
-            (RunFact::Downtime(before), RunFact::Downtime(now)) => instead(
-                text!("the total outage time is {now} ms instead of {before} ms"),
-                ms(*before),
-                ms(*now),
-            ),
+            (_, RunFact::EndsInOutage(_) | RunFact::Outage(_) | RunFact::Downtime(_)) => self.outages(lang),
             (RunFact::Latency(before), RunFact::Latency(now)) => instead(
                 text!("the slowest request takes {now} ms instead of {before} ms"),
                 ms(*before),
@@ -226,10 +191,42 @@ impl RunComparison {
             (RunFact::Convergence(before), RunFact::Convergence(now)) => {
                 instead(text!("the nodes converge in {now} ms instead of {before} ms"), ms(*before), ms(*now))
             }
-            (RunFact::Leaders(before), RunFact::Leaders(now)) if !before.is_empty() && !now.is_empty() => {
+            (RunFact::Leaders(_, before), RunFact::Leaders(_, now))
+                if !before.is_empty() && !now.is_empty() =>
+            {
                 leadership(before, now, lang)
             }
             (_, now) => now.clause(lang),
+        }
+    }
+
+    /// Compares the number and the total length of the outages.
+    fn outages(&self, lang: Lang) -> String {
+        let [(count_before, before), (count, now)] =
+            [&self.original, &self.edited].map(|run| (run.outages.len(), ms(run.downtime())));
+        let text = match (count_before, count) {
+            (_, 0) => text!("there is no longer an outage"),
+            (0, 1) => text!("there is now an outage of {now} ms"),
+            (0, _) => text!("there are now {count} outages, of {now} ms in total"),
+            (1, 1) => text!("the outage lasts {now} ms instead of {before} ms"),
+            (1, _) => text!("there are {count} outages of {now} ms in total, instead of one of {before} ms"),
+            (_, 1) => {
+                text!("there is one outage of {now} ms, instead of {count_before} of {before} ms in total")
+            }
+            _ if count == count_before => {
+                text!("the {count} outages last {now} ms in total instead of {before} ms")
+            }
+            _ => text!(
+                "there are {count} outages of {now} ms in total, instead of {count_before} of {before} ms"
+            ),
+        };
+        let clause = text.with(
+            lang,
+            &[("count", &count), ("now", &now), ("count_before", &count_before), ("before", &before)],
+        );
+        match self.edited.ends_in_outage() {
+            true => said!(lang, "{clause}, and writes are still unavailable when the run ends", clause),
+            false => clause,
         }
     }
 
@@ -237,14 +234,16 @@ impl RunComparison {
     fn requests(&self, effect: ChangeEffect, lang: Lang) -> String {
         let (original, edited) = (&*self.original, &*self.edited);
         let (worse, better) = (new_failures(edited, original), new_failures(original, edited));
-        let writes = || edited.requests.iter().filter(|one| one.is_write());
-        let all_writes_fail = writes().count() > 1
-            && writes().all(|one| one.succeeded_at().is_none())
-            && worse.iter().any(|one| one.is_write());
+        let is_new_for_all_writes = |holds: fn(&RequestSummary) -> bool| {
+            self.is_new(|run| {
+                let mut writes = run.requests.iter().filter(|one| one.is_write());
+                writes.clone().count() > 1 && writes.all(holds)
+            })
+        };
         let open = unfinished(edited, original).filter(|_| failures(edited) < failures(original));
         let single = match (effect, &worse[..], &better[..]) {
             (ChangeEffect::Worse, [], _) => open.as_ref(),
-            (ChangeEffect::Worse, [one], _) => Some(*one),
+            (ChangeEffect::Worse, [one], []) => Some(*one),
             (ChangeEffect::Better, [], [one]) => {
                 edited.counterpart(one).filter(|one| one.succeeded_at().is_some())
             }
@@ -252,11 +251,15 @@ impl RunComparison {
         };
         let [failed_before, failed] = [original, edited].map(|run| failures(run).permanent);
         match single {
-            _ if all_writes_fail && writes().all(|one| one.outcome == RequestStatus::Refused) => {
+            _ if is_new_for_all_writes(|one| one.outcome == RequestStatus::Refused) => {
                 said!(lang, "every write is rejected")
             }
-            _ if all_writes_fail => said!(lang, "no write succeeds"),
+            _ if is_new_for_all_writes(|one| one.succeeded_at().is_none()) => {
+                said!(lang, "no write succeeds")
+            }
             Some(one) => {
+                let times_out =
+                    |run: &RunSummary| run.counterpart(one).is_some_and(|one| one.first_timeout_at.is_some());
                 let text = match one.outcome {
                     RequestStatus::Succeeded => text!("{request} now succeeds on the first try"),
                     RequestStatus::SucceededAfterRetry if effect == ChangeEffect::Better => {
@@ -264,8 +267,11 @@ impl RunComparison {
                     }
                     RequestStatus::SucceededAfterRetry => text!("{request} times out and needs a retry"),
                     RequestStatus::Refused => text!("{request} is rejected"),
-                    RequestStatus::Open if one.first_timeout_at.is_none() => {
+                    RequestStatus::Open if !self.is_new(times_out) => {
                         text!("{request} gets no reply before the run ends")
+                    }
+                    RequestStatus::TimedOut if !self.is_new(times_out) => {
+                        text!("{request} no longer succeeds")
                     }
                     RequestStatus::TimedOut | RequestStatus::Open => text!("{request} times out"),
                 };
@@ -338,7 +344,7 @@ fn leadership(before: &[NodeId], now: &[NodeId], lang: Lang) -> String {
         (Some([node]), _) if !now.contains(node) => {
             said!(lang, "{node} no longer takes over as leader", node)
         }
-        (_, Some([node])) => said!(lang, "{node} now takes over as leader", node),
+        (_, Some([node])) if !before.contains(node) => said!(lang, "{node} now takes over as leader", node),
         _ => said!(
             lang,
             "leadership goes to {now} instead of {before}",

@@ -9,10 +9,10 @@
 //! | The narrator's sentence | S1 restarts from the state on its disk. | `announce` |
 
 use super::listed_with_and;
-use super::phrases::{affected_receivers, node_set_or_count, senders_and_receivers};
+use super::phrases::{node_set_or_count, senders_and_receivers};
 use crate::model::{Lang, NodeId, NodeSet, Text, said};
 use crate::sim::{Fault, FaultKind, Record, RecordDetail, Shutdown, SimulatedRun};
-use crate::verdict::ImpairmentKind;
+use crate::verdict::{ImpairmentKind, link_ends};
 
 /// Converts a loss rate from parts per million to a percentage.
 pub(super) fn percent(ppm: u32) -> f64 {
@@ -107,7 +107,7 @@ pub(crate) fn transition(kind: ImpairmentKind, is_start: bool, lang: Lang) -> St
 pub fn label(kind: &FaultKind, nodes: usize, lang: Lang) -> String {
     let pick = |text: Text| text.get(lang).to_owned();
     let (from, to) = kind.links().unwrap_or_default();
-    let [from, to] = [from, affected_receivers(from, to)].map(|set| node_set_or_count(set, lang));
+    let [from, to] = <[NodeSet; 2]>::from(link_ends(from, to)).map(|set| node_set_or_count(set, lang));
     match kind {
         FaultKind::Crash { amnesia: false, .. } => pick(text!("crash")),
         FaultKind::Crash { amnesia: true, .. } => pick(text!("crash, disk lost")),

@@ -8,7 +8,7 @@
 //! | the votes that a node has and needs | `votes` |
 //! | an outcome, such as a lost write, or a verdict | `outcome`, `verdict` |
 //! | the difference between two runs | `comparison`, `table` |
-//! | lists, durations and sentences | `phrases` |
+//! | a field of a scenario; lists, durations and sentences | `field`; `phrases` |
 //!
 //! Texts refer to nodes by ID. A *clause* has no initial capital and no full stop.
 
@@ -16,6 +16,7 @@ crate::model::translations!(crate::wording);
 
 mod comparison;
 pub mod fault;
+mod field;
 pub mod outage;
 mod outcome;
 mod phrases;
@@ -26,8 +27,9 @@ pub(crate) mod votes;
 
 pub use comparison::TradeOff;
 pub(crate) use comparison::{SAME_OUTCOME, describe_difference};
+pub use field::field_label;
 pub(crate) use outcome::lost_writes;
 pub use outcome::request;
-pub(crate) use phrases::{as_clause, duration, join_clauses, listed, ms, sentence, values};
+pub(crate) use phrases::{as_clause, duration, join_clauses, listed, ms, sentence, source, values};
 pub use phrases::{first_sentence, listed_with_and};
 pub use table::ChangeRow;

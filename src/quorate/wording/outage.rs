@@ -62,7 +62,7 @@ pub fn cause(cause: OutageCause, lang: Lang) -> String {
             fault::states(&Vec::from_iter(stalled.iter().map(ImpairmentKind::DiskStalled)), lang).concat()
         }
         OutageCause::Recovering => said!(lang, "the nodes have not recovered from the fault yet"),
-        OutageCause::Other => said!(lang, "requests fail for an unknown reason"),
+        OutageCause::Other => said!(lang, "requests keep failing"),
     }
 }
 

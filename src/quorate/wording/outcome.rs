@@ -182,7 +182,7 @@ impl RunFact {
             Self::ByzantineWeightTolerated(weight) => {
                 said!(lang, "Byzantine nodes need more than {weight} votes to fork the log", weight)
             }
-            Self::Leaders(nodes) => match nodes[..] {
+            Self::Leaders(_, nodes) => match nodes[..] {
                 [] => said!(lang, "no node becomes leader"),
                 [node] => said!(lang, "{node} is the leader", node),
                 _ => said!(lang, "the leaders are {nodes}", nodes = sequence(nodes)),
@@ -243,7 +243,7 @@ impl RunFact {
             Self::CrashesTolerated(_) => (Some(text!("Crashes tolerated")), None, Some(text!("tolerates {count}"))),
             Self::SmallestQuorum(_) => (Some(text!("Nodes in smallest quorum")), None, Some(text!("needs {count}"))),
             Self::ByzantineWeightTolerated(_) => (Some(text!("Byzantine weight tolerated")), None, None),
-            Self::Leaders(_) => (Some(text!("Leaders")), None, None),
+            Self::Leaders(..) => (Some(text!("Leaders")), None, None),
             Self::FirstTry(_) => (Some(text!("Succeeded on first try")), None, None),
             Self::Latency(_) => (Some(text!("Slowest successful request")), None, None),
             Self::Convergence(_) => (Some(text!("Time to converge")), None, None),

@@ -1,10 +1,13 @@
 //! Formats lists and durations, and converts between clauses and sentences.
 
 use crate::explain::LISTED_MAX;
-use crate::model::{Lang, NodeId, NodeSet, Span, Value, join_with_and, said};
+use crate::model::{Lang, NodeId, NodeSet, Span, Text, Value, join_with_and, said};
+use crate::verdict::link_ends;
 
 /// The most nodes that the description of a link fault names.
 const ENDPOINTS_MAX: usize = 6;
+/// The most nodes that any other sentence names.
+const NAMED_NODES_MAX: usize = 7;
 
 /// Turns a clause into a sentence.
 pub(crate) fn sentence(mut clause: String, lang: Lang) -> String {
@@ -54,13 +57,15 @@ pub(crate) fn listed(nodes: NodeSet, lang: Lang) -> String {
     list(nodes.iter().map(|node| node.to_string()), lang.marks().list, LISTED_MAX)
 }
 
-/// Lists nodes within a sentence: `S1, S2 and S3`. A list that is truncated has no “and”.
+/// Lists nodes within a sentence: `S1, S2 and S3`. The end of a long list is only counted.
 #[must_use]
 pub fn listed_with_and(nodes: NodeSet, lang: Lang) -> String {
-    if nodes.len() > LISTED_MAX {
-        return listed(nodes, lang);
+    let mut names = Vec::from_iter(nodes.iter().map(|node| node.to_string()));
+    if names.len() > NAMED_NODES_MAX {
+        let count = names.drain(LISTED_MAX..).count();
+        names.push(said!(lang, "{count} more", count));
     }
-    join_with_and(&nodes.iter().map(|node| node.to_string()).collect::<Vec<_>>(), lang)
+    join_with_and(&names, lang)
 }
 
 /// Formats successive leaders or lock holders, as in `S1 → S3`.
@@ -91,11 +96,6 @@ pub(super) fn node_set_or_count(set: NodeSet, lang: Lang) -> String {
     }
 }
 
-/// Returns the receivers affected by a link fault. A sole sender is excluded, because a node can always reach itself.
-pub(super) fn affected_receivers(from: NodeSet, to: NodeSet) -> NodeSet {
-    if from.len() == 1 { to.minus(from) } else { to }
-}
-
 /// Formats senders and receivers for use in a sentence, such as `S1` and `S3, S4 and S5`. A set of more than six
 /// nodes is shown as a count.
 #[must_use]
@@ -107,5 +107,27 @@ pub(crate) fn senders_and_receivers(from: NodeSet, to: NodeSet, lang: Lang) -> (
             node_set_or_count(set, lang)
         }
     };
-    (who(from), who(affected_receivers(from, to)))
+    let (from, to) = link_ends(from, to);
+    (who(from), who(to))
+}
+
+/// Translates the prose in the source of a protocol rule. Authors, titles and the names of a paper's parts stay as they are.
+pub(crate) fn source(cite: &str, lang: Lang) -> String {
+    const PROSE: [Text; 14] = [
+        text!("against"),
+        text!("after"),
+        text!("left out of Raft"),
+        text!("as corrected in 2015"),
+        text!("log shipping"),
+        text!("dissertation"),
+        text!("manual"),
+        text!("switching sources"),
+        text!("semisynchronous replication"),
+        text!("(broken)"),
+        text!("(membership)"),
+        text!("(voting power)"),
+        text!("(lazy replication)"),
+        text!("write-ahead log"),
+    ];
+    PROSE.iter().fold(cite.to_owned(), |cite, prose| cite.replace(prose.en, prose.get(lang)))
 }

@@ -16,8 +16,6 @@ pub struct ChangeRow {
     pub cells: [String; 2],
     /// Whether the edited run is better or worse. A small difference in time is neither.
     pub effect: ChangeEffect,
-    /// Whether the difference disappears with other seeds.
-    pub is_luck: bool,
 }
 
 impl RunComparison {
@@ -28,12 +26,7 @@ impl RunComparison {
             let cells =
                 [cell(&aspect.original, &self.original, lang), cell(&aspect.edited, &self.edited, lang)];
             let label = aspect.edited.names().row.filter(|_| cells[0] != cells[1] && self.has_row(aspect))?;
-            Some(ChangeRow {
-                label: label.get(lang),
-                cells,
-                effect: aspect.effect,
-                is_luck: self.is_luck(aspect),
-            })
+            Some(ChangeRow { label: label.get(lang), cells, effect: aspect.effect })
         };
         // Safety is always the first row.
         let (safety, others): (Vec<_>, Vec<_>) =
@@ -81,7 +74,7 @@ impl RunComparison {
         let has_several = counts.iter().any(|count| *count > 1) && !counts.contains(&0);
         let is_detail = matches!(
             aspect.edited,
-            RunFact::Point(..) | RunFact::EndsInOutage(_) | RunFact::Latency(_) | RunFact::Leaders(_)
+            RunFact::Point(..) | RunFact::EndsInOutage(_) | RunFact::Latency(_) | RunFact::Leaders(..)
         ) || matches!(aspect.edited, RunFact::Downtime(_)) && !(is_clear && has_several)
             || matches!(aspect.edited, RunFact::StartUp(_)) && !is_clear;
         self.is_in_headline(aspect) || !is_detail
@@ -121,14 +114,14 @@ fn cell(fact: &RunFact, run: &RunSummary, lang: Lang) -> String {
         | RunFact::Unconfirmed(requests)
         | RunFact::Refused(requests)
         | RunFact::TimedOut(requests) => requests.count.to_string(),
-        RunFact::Result(Some(RunResult::LockHolders(nodes))) | RunFact::Leaders(nodes)
+        RunFact::Result(Some(RunResult::LockHolders(nodes))) | RunFact::Leaders(_, nodes)
             if !nodes.is_empty() =>
         {
             sequence(nodes)
         }
         RunFact::LoneForker(None)
         | RunFact::Result(None | Some(RunResult::LockHolders(_)))
-        | RunFact::Leaders(_)
+        | RunFact::Leaders(..)
         | RunFact::InDoubt(_)
         | RunFact::Outage(None) => said!(lang, "none"),
         RunFact::Result(Some(RunResult::Chosen(value))) => format!("“{value}”"),

@@ -15,17 +15,6 @@ pub(crate) fn shortfall(node: NodeId, votes: u32, needed: u32, title: &str, lang
     )
 }
 
-/// Says whether a node gets its votes in the round with this title. Without a title, the reader knows the round.
-pub(crate) fn outcome(node: NodeId, title: Option<&str>, is_won: bool, lang: Lang) -> String {
-    let text = match (title, is_won) {
-        (Some(_), true) => text!("{node} gets enough votes for “{title}”"),
-        (Some(_), false) => text!("{node} gets too few votes for “{title}”"),
-        (None, true) => text!("{node} gets enough votes"),
-        (None, false) => text!("{node} gets too few votes"),
-    };
-    text.with(lang, &[("node", &node), ("title", &title.unwrap_or_default())])
-}
-
 /// Says that a node has ended the round with this title after `waited`, with too few votes.
 pub(crate) fn given_up(
     node: NodeId,
@@ -93,9 +82,4 @@ pub(crate) fn wait(node: NodeId, voter: NodeId, ms: u64, count: Option<(u32, u32
         ),
         None => said!(lang, "{node} waits {ms} ms for {voter} to complete a quorum", node, ms, voter),
     }
-}
-
-/// Returns the result of a round, as the caption of its votes bar.
-pub(crate) fn result(votes: u32, total: u32, is_won: bool, lang: Lang) -> String {
-    said!(lang, "{votes} of {total} {mark}", votes, total, mark = if is_won { '✓' } else { '✗' })
 }

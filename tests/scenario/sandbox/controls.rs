@@ -395,3 +395,41 @@ fn raft_stays_safe_under_random_changes_of_majority_weights_and_faults() {
         },
     );
 }
+
+#[test]
+fn an_old_source_that_will_fall_back_is_not_called_harmless() {
+    let mut session = sandbox("mysql-semisync");
+    play(&mut session, 500);
+    cut_off(&mut session, NodeSet::only(NodeId(0)));
+    let timer =
+        session.run().spec().timers.iter().position(|timer| timer.name == "Promote").expect("a timer");
+    act(&mut session, ManualEdit::Timeout(NodeId(1), timer as u8));
+    play(&mut session, 100);
+    assert!(
+        text(&session).contains("S1 still believes that it leads, and can acknowledge"),
+        "{}",
+        text(&session)
+    );
+}
+
+#[test]
+fn forwarded_writes_are_not_said_to_wait_only_for_the_site_of_the_leader() {
+    let mut session = in_regions("zab");
+    assert!(favour_home(&mut session));
+    let route = status(&session).facts.route.expect("a route");
+    assert!(route.entry != route.home && route.waits_for.is_none(), "{route:?}");
+    assert!(
+        text(&session).starts_with("Writes travel from East to the leader in Europe"),
+        "{}",
+        text(&session)
+    );
+}
+
+#[test]
+fn a_lock_service_names_the_storage_that_it_cannot_lose() {
+    let mut session = sandbox("lock-service");
+    play(&mut session, 1_000);
+    let figures = status(&session).facts.figures;
+    let name = figures.essential_node.map(|node| session.scenario().names(Lang::En).apply(&node.to_string()));
+    assert_eq!((figures.spare_crashes, name.as_deref()), (Some(0), Some("Storage")));
+}

@@ -115,7 +115,7 @@ impl StatementBuilder<'_> {
                 } else {
                     words!("waits for {node}", node = wait.voter)
                 },
-                words!("{what}: {failure}", what, failure = LocalizedText::each(|lang| wait.clause(lang))),
+                words!("{what}: {failure}", what, failure = wait.clause),
             ),
             None => (words!("acknowledged"), what),
         };

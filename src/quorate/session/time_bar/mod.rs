@@ -5,12 +5,13 @@
 
 mod visit;
 
-use super::{Playback, Session};
+use super::{Playback, Session, WhatChanged};
 use crate::critical_path::{OutageRange, Part, TimeBar, TimedRun};
 use crate::model::sliced::SlicedComputation;
 use crate::model::{NodeSet, Op, RequestId, Span, Time};
 use crate::sim::ManualAction;
 use crate::verdict::{Outage, RequestSummary, RunSummary};
+use std::rc::Rc;
 use visit::Visit;
 
 /// A write or an outage of the focused run.
@@ -119,6 +120,14 @@ impl Session {
             *length != bar.length() && bar.write.is_some_and(|write| write.succeeded_at().is_some())
         });
         Some(ShownTimeBar { subject, bar, earlier_length, current_part: None })
+    }
+
+    /// Returns the answer to an edit if its two bars take the place of the time bar, which they do while its headline is
+    /// shown and nothing is selected.
+    #[must_use]
+    pub fn what_changed_for_time_bar(&self) -> Option<&Rc<WhatChanged>> {
+        self.what_changed_for_headline()
+            .filter(|_| self.time_bar.selected.is_none() && self.time_bar.visit.is_none())
     }
 
     /// Starts measuring an outage in other runs. Scripts are too slow to be run 30 times in the background.

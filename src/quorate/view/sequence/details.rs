@@ -7,11 +7,14 @@ use crate::view::scene::wording::SceneFormatter;
 
 /// Describes each rule that fires in an event, together with its citation.
 #[must_use]
-pub fn describe_event_rules(run: &dyn SimulatedRun, event: u32, lang: Lang) -> Vec<(String, &'static str)> {
+pub fn describe_event_rules(run: &dyn SimulatedRun, event: u32, lang: Lang) -> Vec<(String, String)> {
     let sentence = |record: &crate::sim::Record| {
         let (rule, spec) = (record.rule()?, run.spec());
         let word = spec.rules.get(usize::from(rule.code))?;
-        Some((crate::view::commands::describe_rule(record, run, lang)?, word.cite))
+        Some((
+            crate::view::commands::describe_rule(record, run, lang)?,
+            crate::wording::source(word.cite, lang),
+        ))
     };
     run.trace().event(event).iter().filter_map(sentence).collect()
 }

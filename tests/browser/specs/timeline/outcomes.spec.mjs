@@ -81,7 +81,7 @@ for (const height of [760, 844]) {
     await page.goto("./#scenario=raft/in-both");
     await page.getByRole("button", { name: "Votes", exact: true }).tap();
     for (let votes = 1; votes < 4; votes += 1) await page.getByRole("button", { name: "Add a vote to S1" }).tap();
-    await expect(headline(page)).toHaveText("Writes now stop while S1 is down.");
+    await expect(headline(page)).toHaveText(/^The outage lasts 556\sms instead of 188\sms\.$/);
     for (const part of [page.locator(".pic-field"), headline(page), answer(page), votesOf(page, "S1"), strip(page)]) {
       await expect(part).toBeInViewport({ ratio: 0.99 });
     }

@@ -1,0 +1,106 @@
+//! Chooses an outage or a request of each of two runs, whose time bars show where the runs differ.
+
+use super::run::RunExplainer;
+use crate::critical_path::{TimeBar, TimedRun};
+use crate::explain::{Focus, RunComparison, Subject};
+use crate::model::{Lang, Time};
+use crate::verdict::{Outage, RequestSummary, RunSummary};
+
+/// Returns the bars of the original and of the edited run: for the headline's subject if they differ there, and otherwise
+/// for the longest outage or the request whose duration differs the most.
+pub(super) fn pair_intervals(
+    runs: [&RunExplainer<'_>; 2],
+    focus: Option<&Focus>,
+    comparison: &RunComparison,
+) -> Option<[Option<TimeBar>; 2]> {
+    let is_swapped = focus.is_some_and(|focus| focus.is_of_original);
+    let [other, own] = if is_swapped { [runs[1], runs[0]] } else { runs }
+        .map(|run| Some((TimedRun::new(run.scenario, run.cluster, &run.summary)?, &*run.summary)));
+    let ((own_bars, own), (other_bars, other)) = (own?, other?);
+    let of_outage = |outage: &Outage| {
+        let write = || {
+            request_during(other, outage.start_time(), outage.until, true)
+                .map(|write| other_bars.write(write))
+        };
+        let matching = matching_outage(outage, own, other).map(|outage| other_bars.outage(outage));
+        [matching.or_else(write), Some(own_bars.outage(outage))]
+    };
+    let of_request = |request: &RequestSummary| {
+        let (from, until) = (request.operation.called, request.ended_at().unwrap_or(own.end));
+        let same = other.counterpart(request).filter(|one| request.is_lost || overlaps(one, from, until));
+        let matching = match comparison.is_about_latency() {
+            true => other
+                .requests
+                .iter()
+                .filter(|one| one.succeeded_at().is_some())
+                .max_by_key(|one| duration(one, other)),
+            false => same.or_else(|| request_during(other, from, until, request.is_write())),
+        };
+        Some([Some(other_bars.write(matching?)), Some(own_bars.write(request))])
+    };
+    let outages = || own.outages.iter().filter(|outage| !outage.is_placeholder());
+    let of_subject = focus.and_then(|focus| match &focus.subject {
+        Subject::Loss(request) | Subject::Request(request) | Subject::Reply(request) => of_request(request),
+        Subject::Outage(period) => {
+            outages().find(|one| one.shard == period.shard && one.covers(period.from)).map(of_outage)
+        }
+        Subject::Takeover(leader) => outages().find(|one| one.until == leader.from.0).map(of_outage),
+        Subject::Violation | Subject::Point(_) => {
+            let at = focus.at?;
+            of_request(own.requests.iter().rfind(|one| overlaps(one, at, at))?)
+        }
+        Subject::Result | Subject::Rules(..) => None,
+    });
+    let differs = |[one, other]: &[Option<TimeBar>; 2]| {
+        let describe = |bar: &Option<TimeBar>| bar.as_ref().map(|bar| bar.describe_parts(Lang::En));
+        describe(one) != describe(other)
+    };
+    let most_changed = || {
+        let both = own
+            .requests
+            .iter()
+            .zip(&other.requests)
+            .filter(|(a, b)| a.operation.command == b.operation.command);
+        // The end of the run cuts the last request short.
+        let both =
+            both.filter(|(a, b)| [a, b].iter().all(|one| one.ended_at().or(one.first_timeout_at).is_some()));
+        of_request(both.max_by_key(|(a, b)| duration(a, own).abs_diff(duration(b, other)))?.0)
+    };
+    let mut bars = (of_subject.filter(differs))
+        .or_else(|| outages().max_by_key(|outage| outage.length()).map(of_outage).filter(differs))
+        .or_else(|| most_changed().filter(differs))?;
+    if is_swapped {
+        bars.reverse();
+    }
+    Some(bars)
+}
+
+fn duration(request: &RequestSummary, run: &RunSummary) -> u64 {
+    (request.ended_at().unwrap_or(run.end) - request.operation.called).0
+}
+
+fn overlaps(request: &RequestSummary, from: Time, until: Time) -> bool {
+    request.operation.called <= until && request.ended_at().is_none_or(|end| end >= from)
+}
+
+/// Returns the slowest write or read that is pending during a period, or else the one that is sent closest to its start.
+fn request_during(run: &RunSummary, from: Time, until: Time, is_write: bool) -> Option<&RequestSummary> {
+    let alike = run.requests.iter().filter(|one| one.is_write() == is_write);
+    let pending = alike.clone().filter(|one| overlaps(one, from, until));
+    pending
+        .max_by_key(|one| duration(one, run))
+        .or_else(|| alike.min_by_key(|one| one.operation.called.0.abs_diff(from.0)))
+}
+
+/// Returns the longest outage of the `other` run that overlaps `outage`, or else the closest one that overlaps no outage
+/// of `own`, as after a fault has moved.
+fn matching_outage<'a>(outage: &Outage, own: &RunSummary, other: &'a RunSummary) -> Option<&'a Outage> {
+    let overlap = |a: &Outage, b: &Outage| a.start_time() < b.until && b.start_time() < a.until;
+    let alike =
+        other.outages.iter().filter(|one| !one.is_placeholder() && !one.shard.and(outage.shard).is_empty());
+    let longest = alike.clone().filter(|one| overlap(one, outage)).max_by_key(|one| one.length());
+    longest.or_else(|| {
+        let closest = alike.min_by_key(|one| one.start_time().0.abs_diff(outage.start_time().0))?;
+        own.outages.iter().all(|one| !overlap(closest, one)).then_some(closest)
+    })
+}
