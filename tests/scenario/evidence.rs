@@ -149,9 +149,10 @@ fn an_answer_to_random_edits_cites_only_the_two_displayed_runs() {
                 .fold(original.clone(), |own, _| random_edit(&own, random).unwrap_or(own));
             let Some(changed) = answer(&original, &edited) else { return };
             let (cause, runs) = (&changed.cause, [&original, &edited].map(finished));
-            if let Some(reason) = &cause.reason {
-                check_reason(reason, &*runs[1]);
+            for reason in cause.reason.iter().chain(&cause.cost_reason) {
+                check_reason(reason, &*runs[usize::from(!reason.is_of_original)]);
                 let reversed = answer(&edited, &original).and_then(|reversed| reversed.cause.reason.clone());
+                let reversed = reversed.filter(|own| own.is_of_original == reason.is_of_original);
                 assert_ne!(
                     reversed.map(|own| own.clause),
                     Some(reason.clause.clone()),

@@ -136,7 +136,7 @@ fn a_live_change_of_weights_is_judged_like_the_starting_weights() {
     let crash =
         json!({"protocol": "raft", "nodes": 3, "leader": "S1", "faults": [{"crash": "S3", "from": 2000}]});
     let session = edited(crash, json!({"changes": [{"at": 1000, "weights": [1, 1, 4]}]}));
-    assert_eq!(edits(&session), "You changed the weights during the run.");
+    assert_eq!(edits(&session), "You changed the weights or thresholds during the run.");
     assert_has(&votes_bars(&session)[1], "down: S3 (4)");
 }
 
@@ -288,4 +288,52 @@ fn a_tie_is_answered_with_its_outage_at_the_election_that_fails() {
     let session = edited(story("raft/partitioned-leader"), json!({"weights": [2, 1, 1, 1, 1]}));
     assert_has(&more(&session), "so there is no quorum (votes reachable: 3, needed: 4).");
     assert!(votes_bars(&session)[1].contains("3 of 6 ✗"), "{:?}", votes_bars(&session));
+}
+
+#[test]
+fn a_finding_that_an_edit_removes_is_cited_from_the_original_run() {
+    let session = edited(story("primary-backup/split-brain"), json!({"faults": []}));
+    assert_eq!(headline(&session), "No write is lost in this run.");
+    assert_has(&more(&session), "In the original run, S1 and S2 are cut off, so write “b” is acknowledged");
+}
+
+#[test]
+fn the_check_tells_a_permanent_fault_from_a_temporary_one_but_ignores_their_order() {
+    let crashes = |faults: Value| json!({"protocol": "raft", "nodes": 3, "leader": "S1", "faults": faults});
+    let permanent = |at: u64| crashes(json!([{"crash": "S1", "from": 1000}, {"crash": "S2", "from": at}]));
+    let temporary = crashes(
+        json!([{"crash": "S1", "from": 1000, "until": 1500}, {"crash": "S2", "from": 1000, "until": 1500}]),
+    );
+    assert_has(&more(&edited(temporary, permanent(1000))), "S1 and S2 are down");
+    assert_eq!(more(&edited(permanent(1500), permanent(500))), "");
+}
+
+#[test]
+fn a_stuck_ending_names_the_shard_and_the_nodes_that_stay_blocked() {
+    let faults = json!([{"crash": "S1", "from": 500, "until": 3010}, {"crash": "S2", "from": 500, "until": 3010},
+        {"crash": "S4", "from": 600}, {"crash": "S5", "from": 600}]);
+    let shards = ending(json!({"protocol": "replicated-commit", "nodes": 6, "faults": faults}));
+    assert_has(&shards, "Once the temporary faults end, S4 and S5 are down, so there is no quorum");
+
+    let faults =
+        json!([{"crash": "S1", "from": 1000}, {"crash": "S3", "from": 1000}, {"crash": "S4", "from": 1200}]);
+    assert_has(
+        &ending(
+            json!({"protocol": "dynamic-voting", "nodes": 4, "network": {"delay": 40}, "faults": faults}),
+        ),
+        "S1, S3 and S4 are down",
+    );
+
+    let faults = json!([{"crash": "S2", "from": 1000}, {"disk_stall": "S3", "from": 1000}]);
+    assert_has(
+        &ending(json!({"protocol": "raft", "nodes": 3, "leader": "S1", "faults": faults})),
+        "S2 is down, and S3 has a stalled disk, so",
+    );
+}
+
+#[test]
+fn outages_that_wait_for_random_timeouts_are_not_put_down_to_the_edit() {
+    let session = edited(story("raft/in-both"), json!({"seed": 2}));
+    let caveat = session.what_changed().and_then(|changed| changed.cause.caveat.clone()).expect("a caveat");
+    assert_eq!(caveat.en, "“Election timeout” is random, so the lengths can also differ by chance.");
 }

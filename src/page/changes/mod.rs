@@ -27,13 +27,12 @@ const TABLE_ID: &str = "all-changes";
 pub(crate) fn describe_cause(host: &Host, lang: Lang) -> String {
     let Some(changed) = host.read(|session| session.what_changed().cloned()) else { return String::new() };
     let heartbeat = changed.edited.describe_final_slow_heartbeat(Some(&changed.original));
-    let sentences = [
-        Some(changed.cause.edits.get(lang).to_owned()),
-        changed.cause.reason.as_ref().map(|reason| reason.sentence(lang)),
+    let notes = [
         heartbeat.map(|text| text.get(lang).to_owned()),
         changed.comparison.is_same().then(|| suggest_different_outcome(host, lang)).flatten(),
     ];
-    Vec::from_iter(sentences.into_iter().flatten()).join(lang.marks().space)
+    Vec::from_iter(changed.cause.sentences(lang).into_iter().chain(notes.into_iter().flatten()))
+        .join(lang.marks().space)
 }
 
 pub(crate) fn render_table(panel: &PanelProps) -> Html {
@@ -87,18 +86,24 @@ fn ChangesTable(PanelProps { host, lang, .. }: &PanelProps) -> Html {
             ChangeEffect::Worse => "worse",
             ChangeEffect::Neither => "other",
         };
-        html! { <p class={classes!("cost", class)}><b>{ cost.label }</b>{ host.apply_names(&cost.text) }</p> }
+        let reason = changed.cause.cost_reason.iter().map(|reason| reason.sentence(lang));
+        let text = Vec::from_iter([cost.text].into_iter().chain(reason)).join(lang.marks().space);
+        html! { <p class={classes!("cost", class)}><b>{ cost.label }</b>{ host.apply_names(&text) }</p> }
     });
     let period = host.read(Session::look_ahead).map(|ahead| {
         let [end, length] = [ahead.end.0, (ahead.end - ahead.start).0].map(crate::words::format_span);
         html! { <p>{ said!(lang, "Compared up to {end}, including {length} not yet played.", end, length) }</p> }
     });
-    // Where the page has a time bar, the two bars take its place.
-    let time_bars = changed.cause.time_bars.as_ref().filter(|_| !host.has_time_bar());
+    // Where the page has a time bar, the two bars take its place, and only a small screen shows them here too.
+    let time_bars = changed
+        .cause
+        .time_bars
+        .as_ref()
+        .filter(|_| !host.has_time_bar() || changed.cause.votes_bars.is_none());
     html! {
         <div class="changes-table">
             <div>{ changed.cause.votes_bars.as_ref().map(|bars| round::render_votes_bars(host, bars, lang)) }</div>
-            <div>{ time_bars.map(|bars| render_time_bars(host, bars, lang)) }</div>
+            <div class={host.has_time_bar().then_some("time-copy")}>{ time_bars.map(|bars| render_time_bars(host, bars, lang)) }</div>
             <div>{ cost }{ period }</div>
             <details id={TABLE_ID} ontoggle={|_| dom::scroll_into_view(TABLE_ID)}>
                 <summary>{ text!("All changes").get(lang) }</summary>

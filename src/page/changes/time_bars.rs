@@ -26,14 +26,15 @@ pub(crate) fn render_time_bars(host: &Host, bars: &[Option<TimeBar>; 2], lang: L
     };
     let names = super::RUN_NAMES.map(|name| name.get(lang));
     let [before, now] = bars.each_ref().map(|bar| host.apply_names(&TimeBar::title_of(bar.as_ref(), lang)));
+    let before = html! { <span class="time-notes">{ said!(lang, "Original: {before}", before) }</span> };
     let sums = names.iter().zip(bars).filter_map(|(name, bar)| {
         Some(html! { <span>{ *name }{ lang.marks().colon }{ host.apply_names(&bar.as_ref()?.describe_parts(lang)) }</span> })
     });
     html! {
         <>
-            <p class="time-head"><b>{ now }</b>{ lang.marks().space }{ said!(lang, "Original: {before}", before) }</p>
+            <p class="time-head"><b>{ now }</b>{ lang.marks().space }{ before.clone() }</p>
             <div class="time-pair">{ for names.into_iter().zip(bars).map(render_row) }</div>
-            <p class="time-sum">{ for sums }</p>
+            <p class="time-sum">{ before }{ for sums }</p>
         </>
     }
 }

@@ -19,7 +19,7 @@ timers! {
     /// A client's timers.
     pub enum Timer {
         /// The client retries because a request timed out or the lock was already held.
-        Retry "retry timer" Hidden by "retry" polls "FindHeld" | "CountHeld" as "wait for the lock" by "lease",
+        Retry "retry timer" Hidden by "retry" polls "FindHeld" | "CountHeld" as "wait for release or lease expiry" by "lease",
         /// The client has finished its work in the critical section.
         Work "critical section" Shown by "work",
         /// The lease has expired according to the client's own clock.

@@ -33,10 +33,10 @@ reasons! {
         /// {from}'s vote on motion {motion} has already been counted, so the duplicate is ignored.
         CountedAlready { from: NodeId, motion: Ballot } Routine "Thomas 1979",
         /// Motion {motion} passes with {yes} votes ({needed} needed). Counting yes as +1 and no as −1, the
-        /// mean vote is {mean}.
+        /// mean vote so far is {mean}.
         Carried { motion: Ballot, yes: Weight, needed: Weight, mean: Milli } Notable "after Gifford 1979",
         /// Motion {motion} is rejected because, with {no} votes against it, it cannot reach a quorum.
-        /// Counting yes as +1 and no as −1, the mean vote is {mean}.
+        /// Counting yes as +1 and no as −1, the mean vote so far is {mean}.
         Rejected { motion: Ballot, no: Weight, needed: Weight, mean: Milli } Notable "after Gifford 1979",
         /// Because the flaw is enabled, {me} ignores the weights and passes motion {motion} with {heads}
         /// nodes in favour. It has only {yes} of the {needed} votes needed.

@@ -31,48 +31,44 @@ pub(super) fn describe(
         true => said!(lang, "the starting value of {nodes}", nodes),
         false => said!(lang, "the votes of {nodes}", nodes),
     }));
-    let (spec, changed_only) = (edited.spec(), (Some(0), Some(0)));
+    let spec = edited.spec();
     for edit in edits {
-        let (indices, name) = match *edit {
+        // What the edit is about, as it is named in the original and in the edited scenario.
+        let in_both = |name: String| [Some(name.clone()), Some(name)];
+        let [before, now] = match *edit {
             ScenarioDifference::Weight(_) => continue,
-            ScenarioDifference::Thresholds => (changed_only, said!(lang, "the quorum threshold")),
-            ScenarioDifference::Nodes => (changed_only, said!(lang, "the number of nodes")),
+            ScenarioDifference::Thresholds => in_both(said!(lang, "the quorum threshold")),
+            ScenarioDifference::Nodes => in_both(said!(lang, "the number of nodes")),
             ScenarioDifference::Setting(index) => {
-                (changed_only, said!(lang, "the setting “{name}”", name = spec.settings[index].name))
+                in_both(said!(lang, "the setting “{name}”", name = spec.settings[index].name))
             }
-            ScenarioDifference::Flaw(index) => {
-                let has_flaw =
-                    |scenario: &Scenario| scenario.settings.flaw(spec.flaws[index].id).then_some(index);
-                (
-                    (has_flaw(original), has_flaw(edited)),
-                    said!(lang, "the flaw “{name}”", name = spec.flaws[index].name),
-                )
-            }
+            ScenarioDifference::Flaw(index) => [original, edited].map(|scenario| {
+                let flaw = &spec.flaws[index];
+                scenario.settings.flaw(flaw.id).then(|| said!(lang, "the flaw “{name}”", name = flaw.name))
+            }),
             ScenarioDifference::Fault((old, new)) => {
-                let [before, now] = [(original, old), (edited, new)]
-                    .map(|(scenario, index)| Some(name_fault(scenario, index?, lang)));
-                // A fault that now affects other nodes has another name.
-                if before == now {
-                    changed.extend(now);
-                } else {
-                    removed.extend(before);
-                    added.extend(now);
-                }
-                continue;
+                [(original, old), (edited, new)].map(|(scenario, index)| {
+                    index
+                        .filter(|index| scenario.faults[*index].enabled)
+                        .map(|index| name_fault(scenario, index, lang))
+                })
             }
-            ScenarioDifference::ManualAction(indices) => (indices, said!(lang, "a manual action")),
+            ScenarioDifference::ManualAction((old, new)) => {
+                [old, new].map(|index| index.map(|_| said!(lang, "a manual action")))
+            }
             ScenarioDifference::Field("changes") if changes_votes(*edit, original, edited) => {
-                (changed_only, said!(lang, "the weights during the run"))
+                in_both(said!(lang, "the weights or thresholds during the run"))
             }
             ScenarioDifference::Field("changes") => {
-                (changed_only, said!(lang, "the timing or priorities during the run"))
+                in_both(said!(lang, "the timing or priorities during the run"))
             }
-            ScenarioDifference::Field(name) => (changed_only, field_label(name, lang)),
+            ScenarioDifference::Field(name) => in_both(field_label(name, lang)),
         };
-        match indices {
-            (None, _) => added.push(name),
-            (_, None) => removed.push(name),
-            (Some(_), Some(_)) => changed.push(name),
+        if before == now {
+            changed.extend(now);
+        } else {
+            removed.extend(before);
+            added.extend(now);
         }
     }
     let groups = [
@@ -81,7 +77,6 @@ pub(super) fn describe(
         (text!("You removed {what}."), removed),
     ];
     let sentences = groups.into_iter().filter(|(_, names)| !names.is_empty()).map(|(text, mut names)| {
-        names.dedup();
         if names.len() > NAMED_MAX {
             let count = names.drain(NAMED_MAX - 1..).count();
             names.push(said!(lang, "{count} other things", count));

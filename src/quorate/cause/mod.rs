@@ -30,10 +30,10 @@ pub(crate) use run::RunExplainer;
 pub use votes_bar::{VoterSegment, VotesBar};
 
 use crate::critical_path::TimeBar;
-use crate::explain::{Period, RunComparison, Subject};
-use crate::model::Time;
+use crate::explain::{Focus, Period, RunComparison, Subject};
+use crate::model::{Lang, Time};
 use crate::scenario::{LocalizedText, Scenario, ScenarioDifference};
-use crate::sim::{RecordKind, SimulatedRun};
+use crate::sim::SimulatedRun;
 use crate::verdict::RunSummary;
 use std::cell::RefCell;
 
@@ -43,12 +43,16 @@ use std::cell::RefCell;
 pub struct Cause {
     /// The sentences that name the user's edits.
     pub edits: LocalizedText,
-    /// The evidence for the headline or else for the cost, if the edited run has any that the original lacks.
+    /// The evidence for the headline, from the run that has its finding.
     pub reason: Option<Reason>,
+    /// The evidence for the cost, if the line below the headline gives one.
+    pub cost_reason: Option<Reason>,
+    /// A reminder that the compared outages wait for random timeouts, unless the user has changed those.
+    pub caveat: Option<LocalizedText>,
     /// A voting round of the original run, and the round of the edited run that corresponds to it.
     pub votes_bars: Option<[VotesBar; 2]>,
-    /// An outage or a request of the original run, and what corresponds to it in the edited run. A run without clients
-    /// may have nothing that does.
+    /// An outage or a request of the original run, and what corresponds to it in the edited run. An outage may have no
+    /// counterpart.
     pub time_bars: Option<[Option<TimeBar>; 2]>,
     /// The time in the edited run that best shows the headline.
     pub moment: Time,
@@ -63,7 +67,13 @@ impl Cause {
         edited: &RunExplainer<'_>,
     ) -> Self {
         let [focus, cost] = comparison.subjects();
-        let mut own = focus.iter().chain(&cost).filter(|focus| !focus.is_of_original);
+        let reason_for = |focus: &Focus| match focus.is_of_original {
+            false => edited.reason_for_edit(&focus.subject, original),
+            true => Some(Reason {
+                is_of_original: true,
+                ..original?.reason_for_edit(&focus.subject, Some(edited))?
+            }),
+        };
         let changes_votes =
             |edit: &ScenarioDifference| edits::changes_votes(*edit, unedited, edited.scenario);
         let runs = original.map(|original| [original, edited]);
@@ -72,22 +82,32 @@ impl Cause {
             .filter(|_| is_about_votes || !comparison.is_about_time())
             .and_then(|runs| votes_bar::pair_rounds(runs, focus.as_ref(), is_about_votes))
             .unzip();
-        let reason = own.find_map(|focus| {
-            let reason = edited.checked_reason(&focus.subject, original)?;
-            // The time bars show the course of an outage that ends. A sentence only adds which nodes are missing.
-            let is_passing = matches!(focus.subject, Subject::Outage(period) if !period.is_lasting || !edited.summary.is_stuck());
-            let cites_only_faults = reason.evidence.iter().all(|index| edited.record(*index).kind == RecordKind::Fault);
-            (!is_passing || cites_only_faults).then_some(reason)
-        });
+        let time_bars = runs
+            .filter(|_| comparison.is_about_time() || !edits.iter().all(changes_votes))
+            .and_then(|runs| time_bars::pair_intervals(runs, focus.as_ref(), comparison));
         Self {
             edits: LocalizedText::each(|lang| edits::describe(edits, unedited, edited.scenario, lang)),
-            reason,
+            reason: focus.as_ref().and_then(reason_for),
+            cost_reason: cost.as_ref().and_then(reason_for),
+            caveat: time_bars
+                .as_ref()
+                .filter(|_| comparison.is_about_time())
+                .and_then(|bars| time_bars::describe_chance(bars, [unedited, edited.scenario])),
             votes_bars,
-            time_bars: runs
-                .filter(|_| comparison.is_about_time() || !edits.iter().all(changes_votes))
-                .and_then(|runs| time_bars::pair_intervals(runs, focus.as_ref(), comparison)),
+            time_bars,
             moment: decided_at.flatten().unwrap_or_else(|| comparison.moment()),
         }
+    }
+
+    /// Returns the sentences that follow the headline.
+    #[must_use]
+    pub fn sentences(&self, lang: Lang) -> Vec<String> {
+        let [edits, caveat] =
+            [Some(&self.edits), self.caveat.as_ref()].map(|text| Some(text?.get(lang).to_owned()));
+        [edits, self.reason.as_ref().map(|reason| reason.sentence(lang)), caveat]
+            .into_iter()
+            .flatten()
+            .collect()
     }
 }
 
@@ -104,7 +124,9 @@ pub(crate) fn outage_reason(scenario: &Scenario, run: &dyn SimulatedRun, at: Tim
     let known = run.memo()?.get_or_insert_with(OutageReasonCache::default);
     let mut known = known.0.borrow_mut();
     if known.iter().all(|(own, _)| *own != period) {
-        known.push((period, RunExplainer::new(scenario, run).checked_reason(&Subject::Outage(period), None)));
+        let explainer = RunExplainer::new(scenario, run);
+        let reason = explainer.outage_reason(&period);
+        known.push((period, reason.filter(|own| explainer.may_show(own, &Subject::Outage(period), None))));
     }
     known.iter().find(|(own, _)| *own == period)?.1.clone()
 }

@@ -4,12 +4,11 @@ use super::reason::{Reason, so};
 use super::run::{RoundsWindow, RunExplainer};
 use super::votes::Shortfall;
 use crate::explain::Period;
-use crate::model::rounds::RequiredReplies;
-use crate::model::{Command, Lang, NodeId, NodeSet, OutageCause, Text, Time, said};
-use crate::rounds::{Round, RoundResult};
+use crate::model::{Command, Lang, NodeId, NodeSet, NoticeLevel, OutageCause, Text, Time, said};
+use crate::rounds::Round;
 use crate::scenario::{LocalizedText, words};
 use crate::verdict::{Connectivity, Impairment, RolePeriod};
-use crate::wording::{fault, join_clauses, listed_with_and, outage};
+use crate::wording::{as_clause, fault, join_clauses, listed_with_and, outage};
 
 /// The maximum number of failed rounds to examine.
 const EXAMINED_MAX: usize = 12;
@@ -21,12 +20,14 @@ struct Blockage<'a> {
     state: Connectivity<'a>,
     /// Whether the cluster stays stuck in the continued run, in which only permanent faults remain.
     is_stuck: bool,
+    /// Whether `state` lacks a fault that is active at `at`, because it ends in the continued run.
+    is_repaired: bool,
 }
 
 /// The nodes that writes need but lack, by reason.
 #[derive(Default)]
 struct AbsentNodes {
-    /// The faults that stop nodes.
+    /// The faults that stop nodes, or lose all their messages.
     stops: Vec<Impairment>,
     /// The running nodes that the best placed server cannot reach, that server, and the faults between them.
     cut_off: Option<(NodeSet, NodeId, Vec<Impairment>)>,
@@ -74,112 +75,146 @@ impl RunExplainer<'_> {
     /// Returns the reason for a period of an outage. One that never ends is explained by what is left at the end.
     pub(super) fn outage_reason(&self, period: &Period) -> Option<Reason> {
         let blockage = self.blockage(period);
-        let Blockage { period: Period { cause, shard, is_lasting, from, until }, at, ref state, .. } =
-            blockage;
-        let lacks_quorum = matches!(cause, OutageCause::NoQuorum(_));
-        let in_doubt = if lacks_quorum { NodeSet::EMPTY } else { self.nodes_in_doubt(from, until) };
-        let is_leaderless = cause.electing_as_no_leader() == OutageCause::NoLeader;
-        let is_slow = |cause: &OutageCause| matches!(cause, OutageCause::SlowLinks(_));
-        let slow_links =
-            state.degradation_cause(&self.summary.shards).filter(|own| is_lasting && is_slow(own));
-        let round = if !in_doubt.is_empty() {
-            None
-        } else if lacks_quorum {
-            self.refused_component(from)
-        } else {
-            // Over slow links, any other failure of a round is only a symptom.
-            let is_telling = |own: &Shortfall| {
-                own.is_too_slow || !own.faults.is_empty() || slow_links.is_none() && !is_slow(&cause)
-            };
-            let may_fail = is_leaderless || is_slow(&cause) || cause == OutageCause::Other;
-            may_fail.then(|| self.failed_round(&blockage, &is_telling)).flatten()
-        };
-        let cause = slow_links.filter(|_| is_leaderless).unwrap_or(cause);
-        let mut reason =
-            round.map(|round| round.reason).or_else(|| self.unavailability(&blockage, cause, in_doubt))?;
-        let is_ineligible = |node: &NodeId| {
-            self.cluster.plan().priority_at(*node, at) == 0
-                && !self.scenario.arbiters.contains(*node)
-                && !state.reach_of(*node).is_empty()
-        };
-        let ineligible: NodeSet =
-            shard.iter().filter(|node| is_lasting && is_leaderless && is_ineligible(node)).collect();
+        let mut reason = (self.failed_round(&blockage).map(|round| round.reason))
+            .or_else(|| self.missing_nodes(&blockage))
+            .or_else(|| self.bare_cause(&blockage))?;
+        if blockage.is_repaired {
+            reason.clause = words!("once the temporary faults end, {reason}", reason = reason.clause);
+        }
+        let ineligible = self.ineligible_nodes(&blockage);
         if !ineligible.is_empty() {
             let texts = [
                 text!("{nodes} has priority 0, so it cannot lead"),
                 text!("{nodes} have priority 0, so they cannot lead"),
             ];
             let note = LocalizedText::each(|lang| about(ineligible, texts, None, lang).unwrap_or_default());
-            reason = Reason {
-                clause: words!("{reason}. {note}", reason = reason.clause, note),
-                adds_to_cause: true,
-                ..reason
-            };
+            reason.clause = words!("{reason}. {note}", reason = reason.clause, note);
+            reason.adds_to_cause = true;
         }
         Some(reason)
     }
 
-    fn blockage(&self, period: &Period) -> Blockage<'_> {
-        let (at, is_stuck) = (
-            if period.is_lasting { period.until } else { period.from },
-            period.is_lasting && self.summary.is_stuck(),
-        );
-        let (mut state, mut cause) = (self.connectivity(at), period.cause);
-        for (index, fault) in self.cluster.faults().iter().enumerate() {
-            if is_stuck && fault.until.is_some() && fault.lasts_at(at) {
-                state = state.without_fault(index);
-                let degradation = || state.degradation_cause(&self.summary.shards);
-                cause = state.outage_cause(period.shard).or_else(degradation).unwrap_or(OutageCause::Other);
-            }
-        }
-        Blockage { period: Period { cause, ..*period }, at, state, is_stuck }
-    }
-
-    /// Names every node that writes lack, and the effect.
-    fn unavailability(
-        &self,
-        blockage: &Blockage<'_>,
-        cause: OutageCause,
-        in_doubt: NodeSet,
-    ) -> Option<Reason> {
-        let Period { is_lasting, until, .. } = blockage.period;
-        if cause == OutageCause::Other || cause == OutageCause::Recovering {
-            let rejected =
-                self.summary.requests.iter().rev().take(EXAMINED_MAX).find_map(|one| self.rejection(one));
-            let missed = || {
-                let missed = self.cluster.stuck().last()?;
-                Some(self.quote_witness(&missed.witness, self.cluster.trace().events_until(missed.at)))
-            };
-            let is_calm = !self
+    /// Returns what a time bar does not show of an outage: the nodes that it lacks, or else the step with which it begins.
+    pub(super) fn outage_start(&self, period: &Period) -> Option<Reason> {
+        self.missing_nodes(&self.blockage(period)).or_else(|| {
+            let outage = self
                 .summary
-                .impairments
+                .outages
                 .iter()
-                .any(|own| own.until.is_some() && own.overlaps(blockage.period.from, until));
-            return rejected.filter(|_| is_calm).or_else(missed).filter(|_| is_lasting);
-        }
-        let absent = self.absent_nodes(blockage, cause);
-        let clause = LocalizedText::each(|lang| match (absent.clauses(lang), outage::cause(cause, lang)) {
-            (clauses, _) if !in_doubt.is_empty() => {
-                join_clauses(&[clauses, vec![outage::in_doubt(in_doubt, lang)]].concat(), lang)
-            }
-            (clauses, cause) if clauses.is_empty() => {
-                said!(lang, "writes are unavailable because {cause}", cause)
-            }
-            (clauses, _) if !absent.arbiters.is_empty() => {
-                so(&clauses, said!(lang, "no write can be committed"), lang)
-            }
-            (clauses, cause) => so(&clauses, cause, lang),
-        });
-        // Without a fault to name, the reason cites the event with which the cause begins.
-        let faults = absent.faults();
-        let start = self
-            .records_of(self.cluster.trace().events_until(blockage.period.from))
-            .take(faults.is_empty().into());
-        Some(Reason { adds_to_cause: !absent.arbiters.is_empty(), ..self.cite(start, &faults, clause) })
+                .find(|own| own.shard == period.shard && own.start_time() == period.from)?;
+            let changes_role =
+                |event: &u32| self.records_of(*event).any(|index| self.record(index).role().is_some());
+            let event = Some(outage.phases[0].from.1).filter(changes_role)?;
+            let step = self.most_notable_rule_record(event).filter(|step| {
+                self.record_time(*step) == period.from
+                    && self.record_importance(*step) == NoticeLevel::Notable
+            })?;
+            let (step_text, ms) = (
+                LocalizedText::each(|lang| as_clause(&self.describe_step(step, lang))),
+                period.from.as_ms().round(),
+            );
+            Some(self.cite(
+                [step],
+                &[],
+                words!("an outage begins at {ms} ms, when {step}", ms, step = step_text),
+            ))
+        })
     }
 
-    fn absent_nodes(&self, blockage: &Blockage<'_>, cause: OutageCause) -> AbsentNodes {
-        let Blockage { period: Period { shard, .. }, at, ref state, is_stuck } = *blockage;
+    fn blockage(&self, period: &Period) -> Blockage<'_> {
+        let at = if period.is_lasting { period.until } else { period.from };
+        let (is_stuck, shards) = (period.is_lasting && self.summary.is_stuck(), &self.summary.shards);
+        let ending = self
+            .cluster
+            .faults()
+            .iter()
+            .enumerate()
+            .filter(|(_, fault)| is_stuck && fault.until.is_some() && fault.lasts_at(at));
+        let state =
+            ending.clone().fold(self.connectivity(at), |state, (index, _)| state.without_fault(index));
+        let (is_repaired, mut period) = (ending.count() > 0, *period);
+        if is_repaired {
+            // A shard that only lacks a leader may yet elect one.
+            let blocked = shards.iter().filter_map(|shard| Some((*shard, state.outage_cause(*shard)?)));
+            let degraded = || (period.shard, state.degradation_cause(shards).unwrap_or(OutageCause::Other));
+            (period.shard, period.cause) =
+                blocked.min_by_key(|(_, cause)| is_leaderless(*cause)).unwrap_or_else(degraded);
+        }
+        if period.is_lasting && is_leaderless(period.cause) {
+            period.cause = state
+                .degradation_cause(shards)
+                .filter(|cause| matches!(cause, OutageCause::SlowLinks(_)))
+                .unwrap_or(period.cause);
+        }
+        Blockage { period, at, state, is_stuck, is_repaired }
+    }
+
+    /// Returns the running nodes that never stand for election, if the run ends without a leader.
+    fn ineligible_nodes(&self, Blockage { period, at, state, .. }: &Blockage<'_>) -> NodeSet {
+        let running = period
+            .shard
+            .minus(self.scenario.arbiters)
+            .iter()
+            .filter(|node| !state.reach_of(*node).is_empty());
+        running
+            .filter(|node| {
+                period.is_lasting
+                    && is_leaderless(period.cause)
+                    && self.cluster.plan().priority_at(*node, *at) == 0
+            })
+            .collect()
+    }
+
+    /// Names every node that writes lack, and the effect. Returns `None` if no node is missing.
+    fn missing_nodes(&self, blockage: &Blockage<'_>) -> Option<Reason> {
+        let Period { from, until, cause, .. } = blockage.period;
+        let absent = self.absent_nodes(blockage);
+        let faults = Some(absent.faults()).filter(|faults| !faults.is_empty())?;
+        let may_be_in_doubt = !blockage.is_repaired && !matches!(cause, OutageCause::NoQuorum(_));
+        let in_doubt =
+            Some(self.nodes_in_doubt(from, until)).filter(|nodes| may_be_in_doubt && !nodes.is_empty());
+        let clause = LocalizedText::each(|lang| {
+            let (mut clauses, mut effect) = (absent.clauses(lang), outage::cause(cause, lang));
+            if let Some(nodes) = in_doubt {
+                clauses.push(outage::in_doubt(nodes, lang));
+                return join_clauses(&clauses, lang);
+            }
+            if !absent.arbiters.is_empty() || matches!(cause, OutageCause::DiskStalled(_)) {
+                let own = std::mem::replace(&mut effect, said!(lang, "no write can be committed"));
+                clauses.extend(absent.arbiters.is_empty().then_some(own));
+            }
+            so(&clauses, effect, lang)
+        });
+        Some(Reason { adds_to_cause: !absent.arbiters.is_empty(), ..self.cite([], &faults, clause) })
+    }
+
+    /// Gives the cause of an outage in which no node is missing. If that is unknown, quotes why the last requests fail.
+    fn bare_cause(&self, blockage: &Blockage<'_>) -> Option<Reason> {
+        let Period { from, until, cause, is_lasting, .. } = blockage.period;
+        if cause != OutageCause::Other && cause != OutageCause::Recovering {
+            let clause = words!(
+                "writes are unavailable because {cause}",
+                cause = LocalizedText::each(|lang| outage::cause(cause, lang))
+            );
+            return Some(self.cite(
+                self.records_of(self.cluster.trace().events_until(from)).take(1),
+                &[],
+                clause,
+            ));
+        }
+        let is_calm =
+            !self.summary.impairments.iter().any(|own| own.until.is_some() && own.overlaps(from, until));
+        let rejected =
+            self.summary.requests.iter().rev().take(EXAMINED_MAX).find_map(|one| self.rejection(one));
+        let missed = || {
+            let missed = self.cluster.stuck().last()?;
+            Some(self.quote_witness(&missed.witness, self.cluster.trace().events_until(missed.at)))
+        };
+        rejected.filter(|_| is_calm).or_else(missed).filter(|_| is_lasting)
+    }
+
+    fn absent_nodes(&self, blockage: &Blockage<'_>) -> AbsentNodes {
+        let Blockage { period: Period { shard, cause, .. }, at, ref state, is_stuck, .. } = *blockage;
         let rule = self.cluster.rule();
         let best = state.best_placed_server(shard, cause);
         let reach = best.map_or(NodeSet::EMPTY, |(node, ..)| rule.identities(state.reach_of(node)));
@@ -188,8 +223,8 @@ impl RunExplainer<'_> {
             if path.may_vote_no { all } else { all.and(path.voters) }
         });
         let needed = match cause {
-            OutageCause::NoQuorum(_) => voters,
-            OutageCause::NoServer => shard,
+            OutageCause::NoQuorum(_) | OutageCause::DiskStalled(_) => voters,
+            OutageCause::NoServer | OutageCause::TooFewInSync { .. } => shard,
             OutageCause::WaitingForReplica(nodes) | OutageCause::ClientsCutOff(nodes) => nodes,
             OutageCause::NoProposal(node)
             | OutageCause::LockHeld(node)
@@ -197,21 +232,20 @@ impl RunExplainer<'_> {
             OutageCause::ControllerUnreachable => {
                 best.map_or(NodeSet::EMPTY, |(_, path, _)| path.required_controllers.0)
             }
+            OutageCause::NoLeader | OutageCause::Electing if is_stuck => shard,
             OutageCause::NoLeader | OutageCause::Electing => {
                 let last =
                     self.summary.leaders.iter().rfind(|own| shard.contains(own.node) && own.from.0 <= at);
                 last.map(|own| own.node).into_iter().collect()
             }
             OutageCause::CompetingProposers
-            | OutageCause::TooFewInSync { .. }
             | OutageCause::ShardsDisconnected
             | OutageCause::SlowLinks(_)
             | OutageCause::LossyLinks { .. }
-            | OutageCause::DiskStalled(_)
             | OutageCause::Recovering
             | OutageCause::Other => NodeSet::EMPTY,
         };
-        // A fault that is still active after the longest possible run is permanent.
+        // Only permanent faults are active at the end of time.
         let when = if is_stuck { Time(u64::MAX) } else { at };
         let is_begun = |fault: &Impairment| fault.from <= at;
         let mut absent = AbsentNodes::default();
@@ -219,13 +253,21 @@ impl RunExplainer<'_> {
             if state.reach_of(node).is_empty() {
                 absent.stops.extend(self.stopping_fault(node, (when, when)).filter(is_begun));
             } else if let Some((server, ..)) = best {
-                let (nodes, _, cuts) = absent.cut_off.get_or_insert((NodeSet::EMPTY, server, Vec::new()));
-                nodes.insert(node);
-                for (from, to) in [(server, node), (node, server)] {
-                    let cut = self
-                        .link_blocking_fault(from, to, (when, when))
-                        .or_else(|| self.packet_loss_at(from, to, when));
-                    cuts.extend(cut.filter(is_begun));
+                let links = [(server, node), (node, server)];
+                let cuts =
+                    links.map(|(from, to)| self.link_blocking_fault(from, to, (when, when)).filter(is_begun));
+                if cuts == [None, None] {
+                    absent.stops.extend(
+                        links
+                            .iter()
+                            .find_map(|(from, to)| self.packet_loss_at(*from, *to, when))
+                            .filter(is_begun),
+                    );
+                } else {
+                    let (nodes, _, faults) =
+                        absent.cut_off.get_or_insert((NodeSet::EMPTY, server, Vec::new()));
+                    nodes.insert(node);
+                    faults.extend(cuts.into_iter().flatten());
                 }
             }
         }
@@ -253,12 +295,10 @@ impl RunExplainer<'_> {
 
     /// Returns the failed round that comes closest to a quorum. In an outage that never ends, it is a round under the
     /// faults that remain.
-    fn failed_round(
-        &self,
-        blockage: &Blockage<'_>,
-        is_telling: &dyn Fn(&Shortfall) -> bool,
-    ) -> Option<Shortfall> {
+    fn failed_round(&self, blockage: &Blockage<'_>) -> Option<Shortfall> {
         let Blockage { period, at, is_stuck, .. } = *blockage;
+        let is_slow = matches!(period.cause, OutageCause::SlowLinks(_));
+        (is_slow || is_leaderless(period.cause) || period.cause == OutageCause::Other).then_some(())?;
         let remains = |fault: &Impairment| {
             !period.is_lasting || fault.until.is_none_or(|until| !is_stuck && until > at)
         };
@@ -287,20 +327,15 @@ impl RunExplainer<'_> {
         });
         let mut shortfalls =
             failed.into_iter().take(EXAMINED_MAX).filter_map(|(round, _)| reading.shortfall(round));
-        shortfalls.find(|own| own.faults.iter().all(remains) && is_telling(own))
+        // Over slow links, any other failure of a round is only a symptom.
+        shortfalls.find(|own| {
+            own.faults.iter().all(remains) && (!is_slow || own.is_too_slow || !own.faults.is_empty())
+        })
     }
+}
 
-    /// Returns the last attempt to form a primary component before a time, if it has too few votes.
-    fn refused_component(&self, at: Time) -> Option<Shortfall> {
-        let reading = self.read_rounds(at, at);
-        let is_component = |round: &&Round| {
-            round.kind.is_some_and(|kind| kind.required_replies == RequiredReplies::PrimaryComponent)
-        };
-        let last = reading.all.rounds.iter().rfind(is_component)?;
-        reading
-            .shortfall(last)
-            .filter(|_| last.tally().is_some_and(|tally| tally.result == RoundResult::Refused))
-    }
+fn is_leaderless(cause: OutageCause) -> bool {
+    cause.electing_as_no_leader() == OutageCause::NoLeader
 }
 
 impl RoundsWindow<'_> {

@@ -2,11 +2,11 @@
 
 use super::rules::quorum_reason;
 use super::run::RunExplainer;
-use crate::explain::{Subject, may_be_said};
+use crate::explain::{Period, Subject, may_be_said};
 use crate::model::{Lang, NoticeLevel, Span, Witness, said};
 use crate::scenario::LocalizedText;
 use crate::sim::{InputKind, Record, RecordDetail, RecordKind};
-use crate::verdict::{Impairment, ImpairmentKind, RequestStatus, RequestSummary};
+use crate::verdict::{Impairment, ImpairmentKind, RequestStatus, RequestSummary, RunResult};
 use crate::wording::{self, as_clause, join_clauses};
 
 /// Why a finding occurs in a run.
@@ -16,6 +16,8 @@ pub struct Reason {
     pub clause: LocalizedText,
     /// The trace indices of the records that the clause is read from, in order. A property of the quorum rules has none.
     pub evidence: Vec<usize>,
+    /// Whether the evidence is in the original run, because the edit removes the finding.
+    pub is_of_original: bool,
     /// Whether the reason says more about an outage than its faults and its cause do.
     pub(crate) adds_to_cause: bool,
 }
@@ -24,7 +26,15 @@ impl Reason {
     /// Returns the reason as a sentence.
     #[must_use]
     pub fn sentence(&self, lang: Lang) -> String {
-        wording::sentence(self.clause.get(lang).to_owned(), lang)
+        let clause = self.clause.get(lang);
+        wording::sentence(
+            if self.is_of_original {
+                said!(lang, "in the original run, {clause}", clause)
+            } else {
+                clause.to_owned()
+            },
+            lang,
+        )
     }
 }
 
@@ -37,56 +47,77 @@ pub(super) fn so(causes: &[String], effect: String, lang: Lang) -> String {
 }
 
 impl RunExplainer<'_> {
-    /// Returns the reason for a finding of this run, unless it also holds in the `original` run.
-    pub(super) fn checked_reason(
+    /// Returns the reason for a finding of this run that answers an edit, unless it also holds in the `other` run.
+    pub(super) fn reason_for_edit(
         &self,
         subject: &Subject,
-        original: Option<&RunExplainer<'_>>,
+        other: Option<&RunExplainer<'_>>,
     ) -> Option<Reason> {
-        let reason = self.reason_for(subject)?;
-        may_be_said(self, original, |run| {
-            // Any edit shifts the times of later events, so the records only have to occur in the same order.
-            let mut records = run.cluster.trace().records().iter();
-            let mut cited = reason.evidence.iter().map(|index| self.record(*index));
-            subject.occurs_in(&run.summary)
-                && cited.all(|own| {
-                    records.any(|other| {
-                        (own.kind, own.node, own.peer) == (other.kind, other.node, other.peer)
-                            && self.contents(own) == run.contents(other)
-                    })
-                })
-        })
-        .then_some(reason)
+        let violation =
+            || self.cluster.violations().first().map(|own| self.quote_witness(&own.witness, own.event));
+        let reason = match subject {
+            Subject::Loss(write) => self.lost_write(write).map(|(_, reason)| reason).or_else(violation),
+            Subject::Violation => violation(),
+            Subject::Request(request) if request.outcome == RequestStatus::Refused => self.rejection(request),
+            Subject::Request(request) => {
+                let until = request.ended_at().unwrap_or(self.summary.end);
+                let shared = |own: &Period| {
+                    own.until.min(until).0.saturating_sub(own.from.max(request.operation.called).0)
+                };
+                let periods = self.summary.outages.iter().flat_map(Period::all).filter(|own| shared(own) > 0);
+                return self.reason_for_edit(&Subject::Outage(periods.max_by_key(shared)?), other);
+            }
+            Subject::Outage(period) if period.is_lasting && self.summary.is_stuck() => {
+                self.outage_reason(period)
+            }
+            Subject::Outage(period) => self.outage_start(period),
+            Subject::Rules(fact, effect) => {
+                Some(self.cite([], &[], quorum_reason(fact, *effect, &self.summary)?))
+            }
+            Subject::Reply(_) | Subject::Result | Subject::Point(_) | Subject::Takeover(_) => None,
+        };
+        reason.filter(|reason| self.may_show(reason, subject, other))
     }
 
-    /// Returns what a record says, without the durations and indices that are particular to its run.
-    fn contents(&self, record: &Record) -> (RecordDetail, Option<ImpairmentKind>) {
+    /// Returns whether a reason holds in this run and not in the `other`. It holds in a run that has its finding and a
+    /// record like each one that it cites, at any time, because any edit shifts the times of later events.
+    pub(super) fn may_show(
+        &self,
+        reason: &Reason,
+        subject: &Subject,
+        other: Option<&RunExplainer<'_>>,
+    ) -> bool {
+        let is_stuck = self.summary.is_stuck();
+        may_be_said(self, other, |run| {
+            let records = run.cluster.trace().records();
+            let occurs = |index: &usize| {
+                let own = self.record(*index);
+                records.get(*index).into_iter().chain(records).any(|like| {
+                    (own.kind, own.node, own.peer) == (like.kind, like.node, like.peer)
+                        && self.contents(own, is_stuck) == run.contents(like, is_stuck)
+                })
+            };
+            subject.occurs_in(&run.summary) && reason.evidence.iter().all(occurs)
+        })
+    }
+
+    /// Returns what a record says, without the durations and indices that are particular to its run. If the cluster is
+    /// stuck, it also matters whether a fault is permanent.
+    fn contents(&self, record: &Record, is_stuck: bool) -> (RecordDetail, Option<(ImpairmentKind, bool)>) {
         let takes = Span(0);
         match self.cluster.trace().sending(record).unwrap_or(record).detail() {
             RecordDetail::Send { message, .. } => (RecordDetail::Send { message, takes }, None),
             RecordDetail::Return { request, outcome, .. } => {
                 (RecordDetail::Return { request, outcome, takes }, None)
             }
-            RecordDetail::Fault { which, opens } => (
-                RecordDetail::Fault { which: 0, opens },
-                Some(self.impairment(&self.cluster.faults()[which]).kind),
-            ),
-            other => (other, None),
-        }
-    }
-
-    fn reason_for(&self, subject: &Subject) -> Option<Reason> {
-        let violation =
-            || self.cluster.violations().first().map(|own| self.quote_witness(&own.witness, own.event));
-        match subject {
-            Subject::Loss(write) => self.lost_write(write).map(|(_, reason)| reason).or_else(violation),
-            Subject::Violation => violation(),
-            Subject::Request(request) => self.rejection(request),
-            Subject::Outage(period) => self.outage_reason(period),
-            Subject::Rules(fact, effect) => {
-                Some(self.cite([], &[], quorum_reason(fact, *effect, &self.summary)?))
+            RecordDetail::Fault { which, opens } => {
+                let fault = self.impairment(&self.cluster.faults()[which]);
+                (
+                    RecordDetail::Fault { which: 0, opens },
+                    Some((fault.kind, is_stuck && fault.until.is_none())),
+                )
             }
-            Subject::Reply(_) | Subject::Result | Subject::Point(_) | Subject::Takeover(_) => None,
+            other => (other, None),
         }
     }
 
@@ -105,7 +136,7 @@ impl RunExplainer<'_> {
         let mut evidence = Vec::from_iter(starts.map(|(index, _)| index).chain(records));
         evidence.sort_by_cached_key(|index| *index as u64);
         evidence.dedup();
-        Reason { clause, evidence, adds_to_cause: false }
+        Reason { clause, evidence, is_of_original: false, adds_to_cause: false }
     }
 
     /// Quotes the evidence of a check that fails in `event`.
@@ -117,7 +148,9 @@ impl RunExplainer<'_> {
     pub(super) fn rejection(&self, request: &RequestSummary) -> Option<Reason> {
         let (trace, operation) = (self.cluster.trace(), request.operation);
         let events = self.cluster.history().events(operation.command.request)?;
-        let reply = events.reply.filter(|_| request.outcome == RequestStatus::Refused)?;
+        // A proposal that loses to another value is not rejected by any one step.
+        let has_lost = matches!(self.summary.result, Some((RunResult::Chosen(_), _)));
+        let reply = events.reply.filter(|_| request.outcome == RequestStatus::Refused && !has_lost)?;
         // If the request is committed, it is the state machine that rejects it.
         let records = trace.records_until(events.call)..trace.records_until(reply);
         let mut decided = trace

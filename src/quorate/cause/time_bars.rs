@@ -1,10 +1,14 @@
 //! Chooses an outage or a request of each of two runs, whose time bars show where the runs differ.
 
 use super::run::RunExplainer;
-use crate::critical_path::{TimeBar, TimedRun};
+use crate::critical_path::{PartKind, TimeBar, TimedRun};
 use crate::explain::{Focus, RunComparison, Subject};
-use crate::model::{Lang, Time};
+use crate::model::{Span, Time};
+use crate::scenario::{LocalizedText, Scenario, words};
 use crate::verdict::{Outage, RequestSummary, RunSummary};
+
+/// Two bars with equally many parts are only shown if their lengths differ by more than this.
+const DIFFERENCE_MIN: Span = Span::ms(5);
 
 /// Returns the bars of the original and of the edited run: for the headline's subject if they differ there, and otherwise
 /// for the longest outage or the request whose duration differs the most.
@@ -18,12 +22,10 @@ pub(super) fn pair_intervals(
         .map(|run| Some((TimedRun::new(run.scenario, run.cluster, &run.summary)?, &*run.summary)));
     let ((own_bars, own), (other_bars, other)) = (own?, other?);
     let of_outage = |outage: &Outage| {
-        let write = || {
-            request_during(other, outage.start_time(), outage.until, true)
-                .map(|write| other_bars.write(write))
-        };
-        let matching = matching_outage(outage, own, other).map(|outage| other_bars.outage(outage));
-        [matching.or_else(write), Some(own_bars.outage(outage))]
+        [
+            matching_outage(outage, own, other).map(|outage| other_bars.outage(outage)),
+            Some(own_bars.outage(outage)),
+        ]
     };
     let of_request = |request: &RequestSummary| {
         let (from, until) = (request.operation.called, request.ended_at().unwrap_or(own.end));
@@ -34,7 +36,7 @@ pub(super) fn pair_intervals(
                 .iter()
                 .filter(|one| one.succeeded_at().is_some())
                 .max_by_key(|one| duration(one, other)),
-            false => same.or_else(|| request_during(other, from, until, request.is_write())),
+            false => same.or_else(|| slowest_alike(other, request, until)),
         };
         Some([Some(other_bars.write(matching?)), Some(own_bars.write(request))])
     };
@@ -51,9 +53,11 @@ pub(super) fn pair_intervals(
         }
         Subject::Result | Subject::Rules(..) => None,
     });
-    let differs = |[one, other]: &[Option<TimeBar>; 2]| {
-        let describe = |bar: &Option<TimeBar>| bar.as_ref().map(|bar| bar.describe_parts(Lang::En));
-        describe(one) != describe(other)
+    let differs = |bars: &[Option<TimeBar>; 2]| {
+        let [Some(one), Some(other)] = bars else { return true };
+        let [waits, other_waits] =
+            [one, other].map(|bar| bar.parts.iter().filter(|part| part.kind != PartKind::Client).count());
+        one.length().0.abs_diff(other.length().0) > DIFFERENCE_MIN.0 || waits != other_waits
     };
     let most_changed = || {
         let both = own
@@ -83,13 +87,18 @@ fn overlaps(request: &RequestSummary, from: Time, until: Time) -> bool {
     request.operation.called <= until && request.ended_at().is_none_or(|end| end >= from)
 }
 
-/// Returns the slowest write or read that is pending during a period, or else the one that is sent closest to its start.
-fn request_during(run: &RunSummary, from: Time, until: Time, is_write: bool) -> Option<&RequestSummary> {
-    let alike = run.requests.iter().filter(|one| one.is_write() == is_write);
-    let pending = alike.clone().filter(|one| overlaps(one, from, until));
-    pending
-        .max_by_key(|one| duration(one, run))
-        .or_else(|| alike.min_by_key(|one| one.operation.called.0.abs_diff(from.0)))
+/// Returns the slowest request of the same client and kind that is pending between the start of `request` and `until`.
+fn slowest_alike<'a>(
+    run: &'a RunSummary,
+    request: &RequestSummary,
+    until: Time,
+) -> Option<&'a RequestSummary> {
+    let sender = |one: &RequestSummary| (one.operation.command.request.client, one.is_write());
+    let alike = run
+        .requests
+        .iter()
+        .filter(|one| sender(one) == sender(request) && overlaps(one, request.operation.called, until));
+    alike.max_by_key(|one| duration(one, run)).or_else(|| run.counterpart(request))
 }
 
 /// Returns the longest outage of the `other` run that overlaps `outage`, or else the closest one that overlaps no outage
@@ -103,4 +112,20 @@ fn matching_outage<'a>(outage: &Outage, own: &RunSummary, other: &'a RunSummary)
         let closest = alike.min_by_key(|one| one.start_time().0.abs_diff(outage.start_time().0))?;
         own.outages.iter().all(|one| !overlap(closest, one)).then_some(closest)
     })
+}
+
+/// Says that both bars wait for a timeout that is random, if the edit has left its range alone.
+pub(super) fn describe_chance(
+    bars: &[Option<TimeBar>; 2],
+    [original, edited]: [&Scenario; 2],
+) -> Option<LocalizedText> {
+    let is_awaited = |id| {
+        bars.iter().all(|bar| bar.iter().flat_map(|bar| &bar.parts).any(|part| part.setting == Some(id)))
+    };
+    let setting = edited.spec().settings.iter().find(|setting| {
+        let value = edited.settings.get(setting.id);
+        let is_random = value.and_then(|own| own.durations()).is_some_and(|range| range.least < range.most);
+        is_random && value == original.settings.get(setting.id) && is_awaited(setting.id)
+    })?;
+    Some(words!("“{name}” is random, so the lengths can also differ by chance.", name = setting.name))
 }

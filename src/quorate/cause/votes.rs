@@ -155,8 +155,9 @@ impl RoundsWindow<'_> {
             tally.end_record.filter(|_| is_refused).and_then(|end| run.rule_record_in_same_event(end));
         // A primary component is refused by its own members, who count their votes.
         let is_component = round.kind?.required_replies == RequiredReplies::PrimaryComponent;
-        let refusal = if is_component { conclusion } else { refusal.or(conclusion) }
-            .filter(|rule| faults.is_empty() && run.record_importance(*rule) > NoticeLevel::Routine);
+        let refusal = if is_component { conclusion } else { refusal.or(conclusion) }.filter(|rule| {
+            (is_component || faults.is_empty()) && run.record_importance(*rule) > NoticeLevel::Routine
+        });
         let title = self.round_title(round);
         let clause = LocalizedText::each(|lang| {
             let title = title.get(lang);
@@ -234,7 +235,7 @@ impl RoundsWindow<'_> {
         };
         match answer {
             VoterResponse::Yes => None,
-            VoterResponse::Down | VoterResponse::Cut | VoterResponse::Lost => lost.or(stop),
+            VoterResponse::Down | VoterResponse::Cut | VoterResponse::Lost => stop.or(lost),
             VoterResponse::No => {
                 // A refusal that arrives after the requester has given up is only a late reply.
                 let too_late = reply.filter(|reply| {

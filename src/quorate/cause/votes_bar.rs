@@ -7,6 +7,7 @@ use crate::model::{Lang, NodeId, NodeSet, Span, Text, Time, said};
 use crate::rounds::{Round, RoundResult, VoterResponse};
 use crate::scenario::LocalizedText;
 use crate::wording::ms;
+use std::cmp::Reverse;
 
 /// The maximum number of rounds that are compared with the other run.
 const COMPARED_MAX: usize = 200;
@@ -180,7 +181,10 @@ pub(super) fn pair_rounds(
         Subject::Loss(one) | Subject::Request(one) | Subject::Reply(one) => {
             Some((one.operation.called, one.ended_at().unwrap_or(end)))
         }
-        Subject::Outage(period) => Some((period.from, period.until)),
+        Subject::Outage(period) => Some((
+            runs[side].summary.outages.iter().find(|own| own.covers(period.from))?.start_time(),
+            period.until,
+        )),
         Subject::Violation
         | Subject::Result
         | Subject::Point(_)
@@ -205,7 +209,13 @@ pub(super) fn pair_rounds(
             bars,
         ))
     });
-    let ((is_later, contrast, _), rounds, mut bars) = pairs.min_by_key(|(rank, ..)| *rank)?;
+    // If no round is decisive, the one closest to a violation says the most about it.
+    let is_violation = focus.is_some_and(|focus| focus.subject == Subject::Violation);
+    let ((is_later, contrast, _), rounds, mut bars) =
+        pairs.min_by_key(|(rank @ (is_later, contrast, _), rounds, _)| {
+            let is_last_preferred = is_violation && !is_later && *contrast != Contrast::Decisive;
+            (*rank, is_last_preferred.then_some(Reverse(rounds[side].start_record)))
+        })?;
     for ((bar, window), round) in bars.iter_mut().zip(&windows).zip(rounds) {
         bar.title = window.round_title(round);
     }
@@ -243,6 +253,13 @@ impl RoundsWindow<'_> {
     /// Builds the bar of a round, without its title.
     fn votes_bar(&self, round: &Round) -> Option<VotesBar> {
         let (tally, counted) = (round.tally()?, self.counted_voters(round));
+        // A round that is won during a joint change has two quorums, which one bar cannot show.
+        let (from, until) = self.period(round);
+        let paths =
+            self.run.cluster.write_paths().iter().filter(|own| own.node == tally.node && own.at <= until);
+        let during =
+            paths.clone().filter(|own| own.at >= from).chain(paths.clone().rfind(|own| own.at < from));
+        during.into_iter().all(|own| own.rule.next().is_none() || !round.is_won()).then_some(())?;
         let segment = |(node, answer, is_reply): (NodeId, VoterResponse, bool)| {
             // The voter may be up, although its reply arrives after the requester has gone down.
             let answer = if is_reply && answer == VoterResponse::Down { VoterResponse::Late } else { answer };
@@ -258,7 +275,7 @@ impl RoundsWindow<'_> {
             title: LocalizedText::default(),
             requester: tally.node,
             start_record: round.start_record,
-            period: self.period(round),
+            period: (from, until),
             segments,
             votes: (tally.count.votes, tally.count.total),
             votes_needed: self.has_threshold().then_some(tally.count.needed),

@@ -51,12 +51,12 @@ fn print_answer(
     session.compute_to_completion();
     let Some(changed) = session.what_changed() else { return Ok(false) };
     let (cause, names) = (&changed.cause, edited.names(lang));
-    let mut lines = vec![changed.headline.get(lang).to_owned(), cause.edits.get(lang).to_owned()];
-    lines.extend(cause.reason.as_ref().map(|reason| reason.sentence(lang)));
+    let mut lines = [vec![changed.headline.get(lang).to_owned()], cause.sentences(lang)].concat();
     lines.extend(
         edited.describe_final_slow_heartbeat(Some(&changed.original)).map(|text| text.get(lang).to_owned()),
     );
     lines.extend(changed.comparison.trade_off(lang).map(|cost| cost.label + &cost.text));
+    lines.extend(cause.cost_reason.as_ref().map(|reason| reason.sentence(lang)));
     let describe_time = |bar: &Option<TimeBar>| {
         let parts = bar.as_ref().map(|bar| format!("\n    {}", bar.describe_parts(lang)));
         TimeBar::title_of(bar.as_ref(), lang) + &parts.unwrap_or_default()

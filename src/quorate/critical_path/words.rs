@@ -105,6 +105,8 @@ impl<'a> TimedRun<'a> {
     fn name_unlinked(self, cause: Option<OutageCause>, end: Option<u32>) -> (PartKind, LocalizedText) {
         let first = end.and_then(|event| self.run.trace().event(event).first());
         let state = LocalizedText::each(|lang| match cause {
+            // A leader that reaches no quorum may still be in office.
+            Some(OutageCause::NoLeader) => said!(lang, "no working leader"),
             Some(cause) => outage::label(cause, lang),
             None => said!(lang, "no reply"),
         });

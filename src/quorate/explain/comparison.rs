@@ -48,7 +48,7 @@ impl RunComparison {
             _ => true,
         });
         let cost = main_cost(&candidates, &original, &edited).cloned();
-        let gain = main_gain(&candidates, cost.as_ref(), original.impairments != edited.impairments).cloned();
+        let gain = main_gain(&candidates, cost.as_ref(), &original, &edited).cloned();
         let remaining = aspects.iter().find(|aspect| aspect.edited.is_alarming()).filter(|failure| {
             Some(*failure) != gain.as_ref() && cost.as_ref().is_none_or(|cost| failure.topic() < cost.topic())
         });
@@ -87,10 +87,13 @@ impl RunComparison {
         self.differences().next().is_some_and(|first| matches!(first.edited, RunFact::Latency(_)))
     }
 
-    /// Returns the subjects of the headline and of the cost.
+    /// Returns the subject of the headline, and that of the cost if the line below the headline gives it.
     pub(crate) fn subjects(&self) -> [Option<Focus>; 2] {
-        [self.differences().next(), self.cost.as_ref()]
-            .map(|one| Focus::of(one?, &self.original, &self.edited))
+        let cost = self
+            .differences()
+            .nth(1)
+            .filter(|second| self.remaining.is_none() && Some(*second) == self.cost.as_ref());
+        [self.differences().next(), cost].map(|one| Focus::of(one?, &self.original, &self.edited))
     }
 
     /// Whether the edit makes no difference that is worth reporting.
@@ -199,6 +202,8 @@ fn classify_differences(original: &RunSummary, edited: &RunSummary) -> Vec<Diffe
         || all.iter().any(|aspect| {
             matches!(aspect.edited, RunFact::StartUp(_)) && aspect.effect == ChangeEffect::Worse
         });
+    let has_more_downtime =
+        all.iter().any(|one| matches!(one.edited, RunFact::Downtime(_)) && one.effect == ChangeEffect::Worse);
     let is_broken = all.iter().any(|aspect| aspect.topic() == Topic::Safety && aspect.edited.is_alarming());
     let [before, now] = [original, edited].map(successes);
     let wrong_replies =
@@ -220,7 +225,7 @@ fn classify_differences(original: &RunSummary, edited: &RunSummary) -> Vec<Diffe
             // Start-up can hide an outage, and the end of the run cuts one short.
             Topic::Outages => starts_later || edited.ends_in_outage(),
             // Latency only covers successful requests, so it falls when the slow ones fail.
-            Topic::Latency => now < before || requests == ChangeEffect::Worse,
+            Topic::Latency => now < before || requests == ChangeEffect::Worse || has_more_downtime,
             Topic::Liveness
             | Topic::Overlap
             | Topic::Staleness
@@ -232,7 +237,14 @@ fn classify_differences(original: &RunSummary, edited: &RunSummary) -> Vec<Diffe
         // A slow request that used to fail is no cost either.
         let is_slow_success =
             aspect.topic() == Topic::Latency && failures(edited).permanent < failures(original).permanent;
-        if (is_side_effect || is_broken) && aspect.effect == ChangeEffect::Better || is_slow_success {
+        // In a shorter outage, a participant is only in doubt until the repair that the original lacks.
+        let is_brief_doubt = matches!(aspect.edited, RunFact::InDoubt(_))
+            && aspect.effect == ChangeEffect::Worse
+            && edited.downtime() < original.downtime();
+        if (is_side_effect || is_broken) && aspect.effect == ChangeEffect::Better
+            || is_slow_success
+            || is_brief_doubt
+        {
             aspect.effect = ChangeEffect::Neither;
         }
     }
@@ -269,7 +281,8 @@ fn main_cost<'a>(
 fn main_gain<'a>(
     aspects: &'a [Difference],
     cost: Option<&Difference>,
-    faults_differ: bool,
+    original: &RunSummary,
+    edited: &RunSummary,
 ) -> Option<&'a Difference> {
     let least_important = match cost.map(Difference::topic) {
         // If the cluster gets stuck, only a gain in safety is worth reporting.
@@ -302,10 +315,14 @@ fn main_gain<'a>(
     };
     let mut news = others.clone().filter(is_reportable);
     let Some(first) = news.next() else { return others.find(differs_slightly).filter(|_| cost.is_none()) };
-    // A reply says more than an event inside the protocol, and the latency around a fault varies by chance.
+    // A reply says more than an event inside the protocol, the latency around a fault varies by chance, and in a busy
+    // run an outage says more than the requests that meet it.
     let is_more_informative = |other: &&Difference| match (&first.edited, &other.edited) {
         (RunFact::Point(..), RunFact::Read(_)) => true,
-        (RunFact::Latency(_), RunFact::Leaders(..)) => faults_differ,
+        (RunFact::Latency(_), RunFact::Leaders(..)) => original.impairments != edited.impairments,
+        (RunFact::FirstTry(_), RunFact::Outage(_) | RunFact::Downtime(_)) => {
+            edited.requests.len() > FEW_REQUESTS
+        }
         _ => false,
     };
     news.find(is_more_informative).or(Some(first))

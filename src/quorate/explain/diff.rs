@@ -1,7 +1,7 @@
 //! Finds the differences between two runs.
 
 use super::traits::{EXACT, Tolerance, Topic};
-use super::{RunFact, configuration_facts, facts, may_be_said};
+use super::{RunFact, configuration_facts, facts};
 use crate::model::{Outcome, Span, Time};
 use crate::verdict::{RequestSummary, RunResult, RunSummary};
 use std::mem::discriminant;
@@ -91,41 +91,24 @@ pub(super) fn aspects(original: &RunSummary, edited: &RunSummary) -> Vec<Differe
     aspects
 }
 
-/// Pairs the facts about the quorum rules, at the start and after each change of weights. Each aspect is represented by
-/// its worst regression, or else by its greatest improvement.
+/// Pairs the facts about the quorum rules. If the weights change during a run, each fact is taken where it is worst.
 fn rule_aspects(original: &RunSummary, edited: &RunSummary) -> Vec<Difference> {
-    let stages = |run: &RunSummary| Vec::from_iter(run.configurations().map(configuration_facts));
-    let before = stages(original);
+    let all = |run: &RunSummary| Vec::from_iter(run.configurations().flat_map(configuration_facts));
+    let before = all(original);
     let now =
-        if original.configurations().eq(edited.configurations()) { before.clone() } else { stages(edited) };
-    let is_only_in = |one: &[Vec<RunFact>], other: &[Vec<RunFact>], fact: &RunFact| {
-        may_be_said(one, Some(other), |stages| stages.iter().any(|stage| stage.contains(fact)))
-    };
-    let compare = |first: &RunFact| {
-        let at_stage = |stages: &[Vec<RunFact>], index: usize| {
-            stages[index.min(stages.len() - 1)].iter().find(|fact| is_same_aspect(fact, first)).cloned()
-        };
-        let pairs = (0..before.len().max(now.len())).filter_map(|index| {
-            Some(Difference::new(&at_stage(&before, index)?, &at_stage(&now, index)?, None))
-        });
-        let true_pairs = pairs.filter(|one| match one.effect {
-            ChangeEffect::Worse => is_only_in(&now, &before, &one.edited),
-            ChangeEffect::Better => is_only_in(&before, &now, &one.original),
-            ChangeEffect::Neither => true,
-        });
-        true_pairs.max_by_key(|one| {
-            let change = one.edited.cost().zip(one.original.cost()).map_or(0, |(now, before)| now - before);
-            (change.max(0), change.abs(), one.edited != one.original, one.edited.cost())
-        })
-    };
+        if original.configurations().eq(edited.configurations()) { before.clone() } else { all(edited) };
     // If writes also need specific nodes, one crash stops the cluster whatever the weights are.
     let needs_nodes =
         original.configuration.needs_specific_nodes || edited.configuration.needs_specific_nodes;
-    now[0]
-        .iter()
-        .filter(|fact| !needs_nodes || !matches!(fact, RunFact::CrashesTolerated(_)))
-        .filter_map(compare)
-        .collect()
+    let mut aspects: Vec<Difference> = Vec::new();
+    for fact in now.iter().filter(|fact| !needs_nodes || !matches!(fact, RunFact::CrashesTolerated(_))) {
+        let [before, now] = [&before, &now]
+            .map(|all| all.iter().filter(|own| is_same_aspect(own, fact)).max_by_key(|own| own.cost()));
+        if aspects.iter().all(|known| !is_same_aspect(&known.edited, fact)) {
+            aspects.extend(before.zip(now).map(|(before, now)| Difference::new(before, now, None)));
+        }
+    }
+    aspects
 }
 
 /// Finds the first request that gets different replies in the two runs.

@@ -27,11 +27,7 @@ pub use traits::severity;
 pub(crate) use traits::{Tone, Topic};
 
 /// The one check for every reason and every contrast, such as “now” or “no longer”. A statement may be shown if it holds
-/// in the displayed run and, if it answers an edit, not in the original.
-pub(crate) fn may_be_said<Run>(
-    displayed: Run,
-    original: Option<Run>,
-    holds_in: impl Fn(Run) -> bool,
-) -> bool {
-    holds_in(displayed) && !original.is_some_and(holds_in)
+/// in the run that it is about and, if it answers an edit, not in the other run.
+pub(crate) fn may_be_said<Run>(own: Run, other: Option<Run>, holds_in: impl Fn(Run) -> bool) -> bool {
+    holds_in(own) && !other.is_some_and(holds_in)
 }

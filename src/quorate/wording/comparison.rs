@@ -60,8 +60,7 @@ impl RunComparison {
     pub fn trade_off(&self, lang: Lang) -> Option<TradeOff> {
         let (label, clause, effect) = match (&self.remaining, self.differences().nth(1)) {
             (Some(Difference { original, edited, .. }), _) => {
-                let label =
-                    if original == edited { text!("As before") } else { text!("The run still fails") };
+                let label = if original == edited { text!("As before") } else { text!("This run fails") };
                 let is_about_overlap = matches!(edited, RunFact::DisjointQuorums(_));
                 (
                     label,

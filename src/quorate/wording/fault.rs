@@ -9,7 +9,7 @@
 //! | The narrator's sentence | S1 restarts from the state on its disk. | `announce` |
 
 use super::listed_with_and;
-use super::phrases::{node_set_or_count, senders_and_receivers};
+use super::phrases::{node_set_or_count, other_receivers, senders_and_receivers};
 use crate::model::{Lang, NodeId, NodeSet, Text, said};
 use crate::sim::{Fault, FaultKind, Record, RecordDetail, Shutdown, SimulatedRun};
 use crate::verdict::{ImpairmentKind, link_ends};
@@ -51,7 +51,8 @@ pub fn state(kind: ImpairmentKind, lang: Lang) -> String {
             return text.with(lang, &[("from", &from), ("to", &to), ("percent", &percent(ppm))]);
         }
     };
-    text.with(lang, &[("nodes", &listed_with_and(nodes, lang)), ("others", &listed_with_and(others, lang))])
+    let others = other_receivers(listed_with_and(others, lang), nodes.and(others), lang);
+    text.with(lang, &[("nodes", &listed_with_and(nodes, lang)), ("others", &others)])
 }
 
 /// Describes the state under several faults. Nodes with the same fault share a clause, as in “S1 and S2 are down”.

@@ -24,6 +24,7 @@ pub fn field_label(field: &str, lang: Lang) -> String {
         "script" => text!("the code"),
         "timers" => text!("the manual timer setting"),
         "priorities" => text!("the priorities"),
+        "arbiters" => text!("the arbiters"),
         "leader" => text!("the initial leader"),
         "latencies" => text!("the latencies between sites"),
         name => return said!(lang, "the field “{name}”", name),

@@ -13,6 +13,7 @@ pub fn request(request: &RequestSummary, lang: Lang) -> String {
     match op.value() {
         Some(value) => said!(lang, "write “{value}”", value),
         None if matches!(op, Op::Acquire { .. }) => said!(lang, "a lock request"),
+        None if matches!(op, Op::Reweigh { .. }) => said!(lang, "the change of weights"),
         None if request.is_write() => said!(lang, "one request"),
         None => said!(lang, "a read"),
     }

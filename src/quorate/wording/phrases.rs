@@ -96,6 +96,11 @@ pub(super) fn node_set_or_count(set: NodeSet, lang: Lang) -> String {
     }
 }
 
+/// Qualifies a list of receivers if the nodes in `both` are senders too, because a node can always reach itself.
+pub(super) fn other_receivers(nodes: String, both: NodeSet, lang: Lang) -> String {
+    if both.is_empty() { nodes } else { said!(lang, "the other nodes among {nodes}", nodes) }
+}
+
 /// Formats senders and receivers for use in a sentence, such as `S1` and `S3, S4 and S5`. A set of more than six
 /// nodes is shown as a count.
 #[must_use]
@@ -108,7 +113,7 @@ pub(crate) fn senders_and_receivers(from: NodeSet, to: NodeSet, lang: Lang) -> (
         }
     };
     let (from, to) = link_ends(from, to);
-    (who(from), who(to))
+    (who(from), other_receivers(who(to), from.and(to), lang))
 }
 
 /// Translates the prose in the source of a protocol rule. Authors, titles and the names of a paper's parts stay as they are.

@@ -50,6 +50,18 @@ test("the deciding round is shown for both runs, and opens in the Sequence view"
   await expect(page.locator(".sq-view").getByText("Election, term 2").first()).toBeInViewport();
 });
 
+test("an edit of timing is named, and answered by two time bars on one scale", async ({ page }) => {
+  const edited = { version: 1, protocol: "raft", weights: [3, 2, 1, 1, 1], thresholds: { commit: 4 }, seed: 269, duration: 2400, clients: [{ think: 80 }] };
+  await page.goto(`./${linkTo({ ...edited, faults: [{ crash: "S1", from: 1010, until: 1600 }], settings: { election: [500, 600] } })}&original=raft/leader-crash&open=watch`);
+  await expect(page.getByRole("status").filter({ hasText: "You changed the setting “Election timeout”." })).toBeVisible();
+  const bars = page.getByRole("group", { name: "Where the time went" });
+  const timeout = (run) => bars.getByRole("group", { name: run }).getByRole("img", { name: /election timeout/ }).first();
+  const [original, yours] = [await timeout("Original").boundingBox(), await timeout("Yours").boundingBox()];
+  const box = await bars.boundingBox();
+  expect(yours.width).toBeGreaterThan(2 * original.width);
+  expect(yours.x + yours.width).toBeLessThanOrEqual(box.x + box.width);
+});
+
 test("the outcome bar tells participants in doubt from a mere outage", { tag: "@full" }, async ({ page }) => {
   await page.goto("./#scenario=two-phase-commit/both-or-neither");
   await page.getByRole("slider", { name: "Crash of Coordinator: start" }).press("ArrowLeft");
