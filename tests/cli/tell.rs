@@ -17,8 +17,8 @@ fn an_edit_is_answered_with_an_original_and_in_a_link() {
         ["S1 and S2 now keep committing while they are cut off.", "You changed the votes of S1."]
     );
     assert!(lines[2].starts_with("The cost: "), "{answer}");
-    assert!(lines[4].starts_with("Original: ") && lines[4].contains("2 of 5 ✗"), "{answer}");
-    assert!(lines[5].starts_with("Yours: ") && lines[5].contains("4 of 7 ✓"), "{answer}");
+    assert!(lines[5].starts_with("Original: ") && lines[5].contains("2 of 5 ✗"), "{answer}");
+    assert!(lines[6].starts_with("Yours: ") && lines[6].contains("4 of 7 ✓"), "{answer}");
 
     let link = format!("https://example.org/#{}{}", to_link(&edited, None), original_link_param(original));
     assert_eq!(out(&fed(&["tell", &link], b"")), answer);

@@ -19,6 +19,18 @@ pub(super) fn more(session: &Session) -> String {
     reason.map(|reason| reason.sentence(Lang::En)).unwrap_or_default()
 }
 
+/// The reason for the cost of an edit.
+pub(super) fn cost_reason(session: &Session) -> String {
+    session
+        .what_changed()
+        .expect("an answer")
+        .cause
+        .cost_reason
+        .as_ref()
+        .expect("a reason")
+        .sentence(Lang::En)
+}
+
 /// The two time bars of an answer, as text.
 pub(super) fn time_bars(session: &Session) -> [String; 2] {
     let bars = session.what_changed().expect("an answer").cause.time_bars.clone().expect("two time bars");

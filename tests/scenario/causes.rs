@@ -309,7 +309,10 @@ fn loss_on_some_links_is_blamed_only_if_writes_need_them() {
     };
     assert_eq!(summary(with(&["S3"])).outages, []);
     let text = narration(with(&["S2", "S3"]));
-    assert_has(&text, "Links from S2 and S3 to S1, S2 and S3 start dropping 95% of packets.");
+    assert_has(
+        &text,
+        "Links from S2 and S3 to the other nodes among S1, S2 and S3 start dropping 95% of packets.",
+    );
     assert_has(&text, "some links drop 95% of packets");
 }
 

@@ -1,6 +1,6 @@
 //! An answer says only what is true of the two runs, and its reason or its bars show the mechanism.
 
-use super::answers::{more, time_bars, votes_bars};
+use super::answers::{cost_reason, more, time_bars, votes_bars};
 use super::causes::{assert_has, narration, scenario};
 use super::parameters::{headline, reply};
 use crate::support::session::Apply;
@@ -59,7 +59,7 @@ fn two_crashes_are_answered_with_the_election_that_really_follows() {
 }
 
 #[test]
-fn an_improvement_or_an_edit_without_effect_gets_no_sentence() {
+fn no_sentence_describes_a_run_that_is_not_displayed() {
     let earlier = json!({"faults": [{"crash": "S1", "from": 24, "until": 614}]});
     assert_eq!(more(&edited(story("raft/leader-crash"), earlier)), "");
 
@@ -73,7 +73,8 @@ fn an_improvement_or_an_edit_without_effect_gets_no_sentence() {
 
     let session =
         edited(story("pbft/ignores-prepared"), json!({"settings": {"timeout": 200}, "duration": 600}));
-    assert_eq!((headline(&session), more(&session)), ("“No fork” holds in this run.", String::new()));
+    assert_eq!(headline(&session), "“No fork” holds in this run.");
+    assert!(more(&session).starts_with("In the original run, the log has forked"), "{}", more(&session));
     assert_has(&time_bars(&session)[1], "view timeout 200 ms");
 }
 
@@ -85,7 +86,7 @@ fn what_also_happens_in_the_original_is_not_presented_as_new() {
         "by_hand": [{"timeout": "S1", "timer": "Election", "at": 50}]});
     let session = edited(original, json!({"settings": {"checkquorum": true}}));
     assert_has(&headline(&session), "There are 2 outages");
-    assert_eq!(more(&session), "");
+    assert_has(&more(&session), "S4 steps down as the leader of term 2 because S1 is already in term 4");
 
     let session = edited(story("raft/leader-crash"), json!({"settings": {"prevote": true}}));
     assert!(!reply(&session).contains("times out"), "{}", reply(&session));
@@ -171,14 +172,14 @@ fn each_shard_has_its_own_succession_of_leaders() {
 fn a_round_that_is_only_late_is_shown_as_won() {
     let session = edited(story("paxos/answers-latecomers"), json!({"weights": [3, 1, 1]}));
     let [original, edited] = votes_bars(&session);
-    assert_has(&original, "✓ after 120 ms");
-    assert_has(&edited, "✓ after 0 ms");
+    assert_has(&original, "2 of 3 ✓ after 20 ms");
+    assert_has(&edited, "5 of 5 ✓ after 120 ms");
 }
 
 #[test]
 fn a_refusal_is_not_blamed_on_a_crash() {
     let session = edited(story("paxos-commit/decides-before-log"), json!({"thresholds": {"accept": 3}}));
-    assert_eq!(more(&session), "S1 is down, so there is no quorum (votes reachable: 2, needed: 3).");
+    assert_eq!(cost_reason(&session), "S1 is down, so there is no quorum (votes reachable: 2, needed: 3).");
     assert_has(&votes_bars(&session)[0], "says no: S2; down: S1");
 }
 
@@ -335,5 +336,13 @@ fn a_stuck_ending_names_the_shard_and_the_nodes_that_stay_blocked() {
 fn outages_that_wait_for_random_timeouts_are_not_put_down_to_the_edit() {
     let session = edited(story("raft/in-both"), json!({"seed": 2}));
     let caveat = session.what_changed().and_then(|changed| changed.cause.caveat.clone()).expect("a caveat");
-    assert_eq!(caveat.en, "“Election timeout” is random, so the lengths can also differ by chance.");
+    assert_eq!(caveat.en, "“Election timeout” is random, so an outage’s length can also differ by chance.");
+}
+
+#[test]
+fn a_slightly_shorter_failover_and_a_shorter_stall_are_not_misreported() {
+    let session = edited(story("raft/leader-crash"), json!({"weights": [4, 2, 1, 1, 1]}));
+    assert!(!reply(&session).contains("outage"), "{}", reply(&session));
+    let session = edited(story("tendermint/hidden-lock"), json!({"network": {"delay": 20}, "duration": 800}));
+    assert_eq!(headline(&session), "The slowest request takes 232 ms instead of 292 ms.");
 }

@@ -1,6 +1,6 @@
 //! An edited run is compared with its original, and its edits can be taken back one by one.
 
-use super::answers::{more, row, story, votes_bars};
+use super::answers::{cost_reason, row, story, votes_bars};
 use super::parameters::{S1, headline, reply, set, told};
 use crate::support::session::Apply;
 use quorate::catalogue::{self, PROTOCOLS};
@@ -43,7 +43,7 @@ fn a_setting_that_saves_a_write_by_refusing_all_is_reported_with_both_and_has_a_
     set(&mut session, min_isr, 3);
     assert_eq!(reply(&session), "No write is lost in this run. The cost: every write is rejected.");
     assert!(
-        more(&session)
+        cost_reason(&session)
             .starts_with("S1 rejects the write because the ISR has only 2 members and the minimum is 3.")
     );
     assert_eq!(row(&session, "Succeeded on first try").expect("requests"), ["1 of 2", "0 of 2"]);

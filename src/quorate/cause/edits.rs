@@ -71,6 +71,9 @@ pub(super) fn describe(
             added.extend(now);
         }
     }
+    // A fault whose delay or rate has changed keeps its name.
+    changed.extend(added.extract_if(.., |name| removed.contains(name)));
+    removed.retain(|name| !changed.contains(name));
     let groups = [
         (text!("You changed {what}."), changed),
         (text!("You added {what}."), added),

@@ -47,7 +47,7 @@ pub struct Cause {
     pub reason: Option<Reason>,
     /// The evidence for the cost, if the line below the headline gives one.
     pub cost_reason: Option<Reason>,
-    /// A reminder that the compared outages wait for random timeouts, unless the user has changed those.
+    /// A reminder that the outages of both runs wait for random timeouts, unless the user has changed those.
     pub caveat: Option<LocalizedText>,
     /// A voting round of the original run, and the round of the edited run that corresponds to it.
     pub votes_bars: Option<[VotesBar; 2]>,
@@ -85,14 +85,14 @@ impl Cause {
         let time_bars = runs
             .filter(|_| comparison.is_about_time() || !edits.iter().all(changes_votes))
             .and_then(|runs| time_bars::pair_intervals(runs, focus.as_ref(), comparison));
+        let reason = focus.as_ref().and_then(reason_for);
         Self {
             edits: LocalizedText::each(|lang| edits::describe(edits, unedited, edited.scenario, lang)),
-            reason: focus.as_ref().and_then(reason_for),
-            cost_reason: cost.as_ref().and_then(reason_for),
-            caveat: time_bars
-                .as_ref()
-                .filter(|_| comparison.is_about_time())
-                .and_then(|bars| time_bars::describe_chance(bars, [unedited, edited.scenario])),
+            cost_reason: cost.as_ref().and_then(reason_for).filter(|own| Some(own) != reason.as_ref()),
+            reason,
+            caveat: runs
+                .filter(|_| focus.as_ref().is_some_and(|own| matches!(own.subject, Subject::Outage(_))))
+                .and_then(time_bars::describe_chance),
             votes_bars,
             time_bars,
             moment: decided_at.flatten().unwrap_or_else(|| comparison.moment()),

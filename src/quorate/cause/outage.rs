@@ -4,7 +4,7 @@ use super::reason::{Reason, so};
 use super::run::{RoundsWindow, RunExplainer};
 use super::votes::Shortfall;
 use crate::explain::Period;
-use crate::model::{Command, Lang, NodeId, NodeSet, NoticeLevel, OutageCause, Text, Time, said};
+use crate::model::{Command, Lang, NodeId, NodeSet, OutageCause, Text, Time, said};
 use crate::rounds::Round;
 use crate::scenario::{LocalizedText, words};
 use crate::verdict::{Connectivity, Impairment, RolePeriod};
@@ -105,10 +105,12 @@ impl RunExplainer<'_> {
             let changes_role =
                 |event: &u32| self.records_of(*event).any(|index| self.record(index).role().is_some());
             let event = Some(outage.phases[0].from.1).filter(changes_role)?;
-            let step = self.most_notable_rule_record(event).filter(|step| {
-                self.record_time(*step) == period.from
-                    && self.record_importance(*step) == NoticeLevel::Notable
-            })?;
+            // What the event decides comes before the step that changes the role.
+            let steps =
+                self.records_of(event).rev().take_while(|index| self.record(*index).decides().is_none());
+            let step = steps
+                .filter(|step| self.is_notable_step(*step) && self.record_time(*step) == period.from)
+                .last()?;
             let (step_text, ms) = (
                 LocalizedText::each(|lang| as_clause(&self.describe_step(step, lang))),
                 period.from.as_ms().round(),
@@ -175,8 +177,9 @@ impl RunExplainer<'_> {
             Some(self.nodes_in_doubt(from, until)).filter(|nodes| may_be_in_doubt && !nodes.is_empty());
         let clause = LocalizedText::each(|lang| {
             let (mut clauses, mut effect) = (absent.clauses(lang), outage::cause(cause, lang));
-            if let Some(nodes) = in_doubt {
-                clauses.push(outage::in_doubt(nodes, lang));
+            // These are further facts, and do not follow from the missing nodes.
+            if in_doubt.is_some() || matches!(cause, OutageCause::NoProposal(_)) {
+                clauses.push(in_doubt.map_or(effect, |nodes| outage::in_doubt(nodes, lang)));
                 return join_clauses(&clauses, lang);
             }
             if !absent.arbiters.is_empty() || matches!(cause, OutageCause::DiskStalled(_)) {

@@ -3,7 +3,7 @@
 use super::rules::quorum_reason;
 use super::run::RunExplainer;
 use crate::explain::{Period, Subject, may_be_said};
-use crate::model::{Lang, NoticeLevel, Span, Witness, said};
+use crate::model::{Lang, Span, Witness, said};
 use crate::scenario::LocalizedText;
 use crate::sim::{InputKind, Record, RecordDetail, RecordKind};
 use crate::verdict::{Impairment, ImpairmentKind, RequestStatus, RequestSummary, RunResult};
@@ -88,6 +88,12 @@ impl RunExplainer<'_> {
         other: Option<&RunExplainer<'_>>,
     ) -> bool {
         let is_stuck = self.summary.is_stuck();
+        // After an edit of faults alone, a fault that both runs have is no reason for another outage.
+        let is_by_faults = matches!(subject, Subject::Outage(_))
+            && other.is_some_and(|other| {
+                other.summary.impairments != self.summary.impairments
+                    && other.summary.configurations().eq(self.summary.configurations())
+            });
         may_be_said(self, other, |run| {
             let records = run.cluster.trace().records();
             let occurs = |index: &usize| {
@@ -97,7 +103,7 @@ impl RunExplainer<'_> {
                         && self.contents(own, is_stuck) == run.contents(like, is_stuck)
                 })
             };
-            subject.occurs_in(&run.summary) && reason.evidence.iter().all(occurs)
+            (is_by_faults || subject.occurs_in(&run.summary)) && reason.evidence.iter().all(occurs)
         })
     }
 
@@ -158,11 +164,13 @@ impl RunExplainer<'_> {
             .into_iter()
             .filter_map(|index| self.record(index).decides());
         decided.all(|(_, command)| command != operation.command).then_some(())?;
-        let at_node = trace
-            .links(reply)
-            .take_while(|link| matches!(link.input, InputKind::Reply | InputKind::DiskWrite));
-        let mut steps = at_node.filter_map(|link| self.most_notable_rule_record(link.cause));
-        let step = steps.find(|step| self.record_importance(*step) > NoticeLevel::Routine)?;
+        // The node that replies may only pass on what another has decided.
+        let path = trace.links(reply).take_while(|link| {
+            matches!(link.input, InputKind::Reply | InputKind::DiskWrite | InputKind::Message)
+        });
+        let step = path
+            .filter_map(|link| self.most_notable_rule_record(link.cause))
+            .find(|step| self.is_notable_step(*step))?;
         Some(self.cite([step], &[], LocalizedText::each(|lang| as_clause(&self.describe_step(step, lang)))))
     }
 }

@@ -148,6 +148,12 @@ impl<'a> RunExplainer<'a> {
         self.cluster.trace().notice(self.record(record), self.cluster.spec())
     }
 
+    /// Returns whether a record is a protocol rule that matters to a viewer.
+    pub(super) fn is_notable_step(&self, record: usize) -> bool {
+        self.record(record).kind == RecordKind::Because
+            && self.record_importance(record) == NoticeLevel::Notable
+    }
+
     /// Returns the trace index of the most important protocol rule that a node applied in a simulation event. The
     /// first rule wins a tie.
     pub(super) fn most_notable_rule_record(&self, event: u32) -> Option<usize> {

@@ -4,7 +4,7 @@ use super::run::RunExplainer;
 use crate::critical_path::{PartKind, TimeBar, TimedRun};
 use crate::explain::{Focus, RunComparison, Subject};
 use crate::model::{Span, Time};
-use crate::scenario::{LocalizedText, Scenario, words};
+use crate::scenario::{LocalizedText, words};
 use crate::verdict::{Outage, RequestSummary, RunSummary};
 
 /// Two bars with equally many parts are only shown if their lengths differ by more than this.
@@ -46,10 +46,10 @@ pub(super) fn pair_intervals(
         Subject::Outage(period) => {
             outages().find(|one| one.shard == period.shard && one.covers(period.from)).map(of_outage)
         }
-        Subject::Takeover(leader) => outages().find(|one| one.until == leader.from.0).map(of_outage),
-        Subject::Violation | Subject::Point(_) => {
+        Subject::Takeover(_) | Subject::Violation | Subject::Point(_) => {
             let at = focus.at?;
-            of_request(own.requests.iter().rfind(|one| overlaps(one, at, at))?)
+            let request = || of_request(own.requests.iter().rfind(|one| overlaps(one, at, at))?);
+            outages().find(|one| one.until == at).map(of_outage).or_else(request)
         }
         Subject::Result | Subject::Rules(..) => None,
     });
@@ -66,11 +66,13 @@ pub(super) fn pair_intervals(
             .zip(&other.requests)
             .filter(|(a, b)| a.operation.command == b.operation.command);
         // The end of the run cuts the last request short.
-        let both =
-            both.filter(|(a, b)| [a, b].iter().all(|one| one.ended_at().or(one.first_timeout_at).is_some()));
+        let both = both.filter(|(a, b)| a.ended_at().is_some() && b.ended_at().is_some());
         of_request(both.max_by_key(|(a, b)| duration(a, own).abs_diff(duration(b, other)))?.0)
     };
-    let mut bars = (of_subject.filter(differs))
+    let typical =
+        || Some([Some(other_bars.write(typical_write(other)?)), Some(own_bars.write(typical_write(own)?))]);
+    let mut bars = (comparison.is_about_throughput().then(typical).flatten().filter(differs))
+        .or(of_subject.filter(differs))
         .or_else(|| outages().max_by_key(|outage| outage.length()).map(of_outage).filter(differs))
         .or_else(|| most_changed().filter(differs))?;
     if is_swapped {
@@ -114,18 +116,33 @@ fn matching_outage<'a>(outage: &Outage, own: &RunSummary, other: &'a RunSummary)
     })
 }
 
-/// Says that both bars wait for a timeout that is random, if the edit has left its range alone.
-pub(super) fn describe_chance(
-    bars: &[Option<TimeBar>; 2],
-    [original, edited]: [&Scenario; 2],
-) -> Option<LocalizedText> {
-    let is_awaited = |id| {
-        bars.iter().all(|bar| bar.iter().flat_map(|bar| &bar.parts).any(|part| part.setting == Some(id)))
-    };
-    let setting = edited.spec().settings.iter().find(|setting| {
-        let value = edited.settings.get(setting.id);
-        let is_random = value.and_then(|own| own.durations()).is_some_and(|range| range.least < range.most);
-        is_random && value == original.settings.get(setting.id) && is_awaited(setting.id)
+/// Says that the longest outage of each run mostly waits for a random timeout, and for no fault, if the edit has left the range of
+/// that timeout alone.
+pub(super) fn describe_chance(runs @ [original, edited]: [&RunExplainer<'_>; 2]) -> Option<LocalizedText> {
+    let [before, now] = runs.map(|run| {
+        let bar = TimedRun::new(run.scenario, run.cluster, &run.summary)?
+            .outage(run.summary.longest_outages(1).first()?);
+        bar.parts.iter().all(|part| part.kind != PartKind::Fault).then_some(bar)
+    });
+    let bars = [before?, now?];
+    let setting = edited.scenario.spec().settings.iter().find(|setting| {
+        let value = edited.scenario.settings.get(setting.id);
+        value.and_then(|own| own.durations()).is_some_and(|range| range.least < range.most)
+            && value == original.scenario.settings.get(setting.id)
+            && bars.iter().all(|bar| {
+                let waits = bar.parts.iter().filter(|part| part.setting == Some(setting.id));
+                2 * waits.map(|part| part.length().0).sum::<u64>() > bar.length().0
+            })
     })?;
-    Some(words!("“{name}” is random, so the lengths can also differ by chance.", name = setting.name))
+    (bars[0].length() != bars[1].length()).then(|| {
+        words!("“{name}” is random, so an outage’s length can also differ by chance.", name = setting.name)
+    })
+}
+
+/// Returns the successful write with the median duration.
+fn typical_write(run: &RunSummary) -> Option<&RequestSummary> {
+    let mut writes =
+        Vec::from_iter(run.requests.iter().filter(|one| one.is_write() && one.succeeded_at().is_some()));
+    writes.sort_by_cached_key(|one| duration(one, run));
+    writes.get(writes.len() / 2).copied()
 }

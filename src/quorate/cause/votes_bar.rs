@@ -76,12 +76,12 @@ impl VotesBar {
         self.period.1 - self.period.0
     }
 
-    /// Returns the round's title with its requester and its start.
+    /// Returns the round's title with its start and the node that counts.
     #[must_use]
     pub fn heading(&self, lang: Lang) -> String {
         said!(
             lang,
-            "“{title}” by {node} at {ms} ms",
+            "“{title}” at {ms} ms, counted by {node}",
             title = self.title,
             node = self.requester,
             ms = ms(Span(self.period.0.0))
@@ -209,12 +209,11 @@ pub(super) fn pair_rounds(
             bars,
         ))
     });
-    // If no round is decisive, the one closest to a violation says the most about it.
+    // Of equally clear rounds, the one closest to a violation says the most about it.
     let is_violation = focus.is_some_and(|focus| focus.subject == Subject::Violation);
     let ((is_later, contrast, _), rounds, mut bars) =
-        pairs.min_by_key(|(rank @ (is_later, contrast, _), rounds, _)| {
-            let is_last_preferred = is_violation && !is_later && *contrast != Contrast::Decisive;
-            (*rank, is_last_preferred.then_some(Reverse(rounds[side].start_record)))
+        pairs.min_by_key(|(rank @ (is_later, ..), rounds, _)| {
+            (*rank, (is_violation && !is_later).then_some(Reverse(rounds[side].start_record)))
         })?;
     for ((bar, window), round) in bars.iter_mut().zip(&windows).zip(rounds) {
         bar.title = window.round_title(round);

@@ -87,6 +87,12 @@ impl RunComparison {
         self.differences().next().is_some_and(|first| matches!(first.edited, RunFact::Latency(_)))
     }
 
+    /// Returns whether the headline compares how many requests a busy run completes.
+    pub(crate) fn is_about_throughput(&self) -> bool {
+        self.edited.requests.len() > FEW_REQUESTS
+            && self.differences().next().is_some_and(|first| first.topic() == Topic::Requests)
+    }
+
     /// Returns the subject of the headline, and that of the cost if the line below the headline gives it.
     pub(crate) fn subjects(&self) -> [Option<Focus>; 2] {
         let cost = self
@@ -195,6 +201,16 @@ fn classify_differences(original: &RunSummary, edited: &RunSummary) -> Vec<Diffe
     let mut all = aspects(original, edited);
     all.retain(|aspect| aspect.topic() != Topic::Requests || matches!(aspect.edited, RunFact::FirstTry(_)));
     all.sort_by_cached_key(|aspect| aspect.topic() as u64);
+    // If the original has no outage and yet keeps a client waiting for longer, it stalls too, in a way that is not counted.
+    let is_faster =
+        all.iter().any(|one| matches!(one.edited, RunFact::Latency(_)) && one.effect == ChangeEffect::Better);
+    if is_faster
+        && original.outages.is_empty()
+        && successes(edited) >= successes(original)
+        && !edited.ends_in_outage()
+    {
+        all.retain(|one| !matches!(one.edited, RunFact::Outage(_) | RunFact::Downtime(_)));
+    }
     let requests = effect_on_requests(original, edited);
     let is_unsafe = all.iter().any(|aspect| aspect.topic() == Topic::Overlap && aspect.edited.is_alarming());
     let is_undecided = all.iter().any(|aspect| aspect.edited == RunFact::Undecided(true));
@@ -295,7 +311,13 @@ fn main_gain<'a>(
             matches!(aspect.topic(), Topic::Result | Topic::Sides | Topic::Replies | Topic::Leaders)
                 || matches!(aspect.edited, RunFact::ByzantineWeightTolerated(_));
         let is_other = is_neutral && !is_equivalent(&aspect.original, &aspect.edited);
-        aspect.effect == ChangeEffect::Better
+        // Random timeouts alone make one failover somewhat shorter than another, which is no gain to set against a cost.
+        let is_chance = matches!(aspect.topic(), Topic::Outages | Topic::Latency)
+            && cost.is_some()
+            && !edited.outages.is_empty()
+            && aspect.edited.cost().map(|own| own * MUCH_LONGER_PERCENT as i64 / 100)
+                > aspect.original.cost();
+        aspect.effect == ChangeEffect::Better && !is_chance
             || is_other && !cost.is_some_and(|cost| cost.edited.is_alarming())
     };
     let mut others = aspects.iter().filter(|aspect| {
