@@ -208,10 +208,7 @@ fn a_lost_quorum_names_all_that_it_lacks() {
     assert_has(&mixed, "S5 is paused, and S3 and S4 are cut off from S1, so there is no quorum");
 
     let vote = narration(interrupted_vote(json!({"crash": "S1", "from": 25})));
-    assert_has(
-        &vote,
-        "S1 is down, and S4 and S5 vote no, so a write would wait for an acknowledgement from S1.",
-    );
+    assert_has(&vote, "S1 is down, S4 and S5 vote no, and a write needs an acknowledgement from S1.");
     assert!(!vote.contains("no quorum"), "{vote}");
 
     let arbiter = json!({"protocol": "raft", "nodes": 3, "arbiters": ["S3"], "leader": "S1", "faults": [{"crash": "S2", "from": 1000}]});
@@ -260,7 +257,7 @@ fn no_node_is_cut_off_from_itself() {
 #[test]
 fn a_round_after_which_the_asker_commits_does_not_explain_an_outage() {
     let session = with_fault("three-phase-commit/nobody-waits", json!({"crash": "S2", "from": 150}));
-    assert_eq!(more(&session), "S2 is down, so a write would wait for an acknowledgement from S2.");
+    assert_eq!(more(&session), "S2 is down, and a write needs an acknowledgement from S2.");
 }
 
 #[test]
@@ -345,4 +342,17 @@ fn a_slightly_shorter_failover_and_a_shorter_stall_are_not_misreported() {
     assert!(!reply(&session).contains("outage"), "{}", reply(&session));
     let session = edited(story("tendermint/hidden-lock"), json!({"network": {"delay": 20}, "duration": 800}));
     assert_eq!(headline(&session), "The slowest request takes 232 ms instead of 292 ms.");
+}
+
+#[test]
+fn a_write_that_a_flaw_loses_is_not_said_to_have_too_few_copies() {
+    let text = more(&edited(story("raft/figure-8"), json!({"flaws": []})));
+    assert!(text.contains("is missing entry") && !text.contains("reaches only"), "{text}");
+}
+
+#[test]
+fn a_takeover_that_no_longer_happens_is_named_beside_a_saved_write() {
+    let session =
+        edited(story("redis-sentinel/wait"), json!({"settings": {"down-after-milliseconds": 1200}}));
+    assert_eq!(reply(&session), "No write is lost in this run. Also: S3 no longer takes over as leader.");
 }

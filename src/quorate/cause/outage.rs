@@ -178,7 +178,9 @@ impl RunExplainer<'_> {
         let clause = LocalizedText::each(|lang| {
             let (mut clauses, mut effect) = (absent.clauses(lang), outage::cause(cause, lang));
             // These are further facts, and do not follow from the missing nodes.
-            if in_doubt.is_some() || matches!(cause, OutageCause::NoProposal(_)) {
+            if in_doubt.is_some()
+                || matches!(cause, OutageCause::NoProposal(_) | OutageCause::WaitingForReplica(_))
+            {
                 clauses.push(in_doubt.map_or(effect, |nodes| outage::in_doubt(nodes, lang)));
                 return join_clauses(&clauses, lang);
             }

@@ -56,6 +56,12 @@ impl RunExplainer<'_> {
         let violation =
             || self.cluster.violations().first().map(|own| self.quote_witness(&own.witness, own.event));
         let reason = match subject {
+            // With a flaw, a write can be lost although enough nodes have it.
+            Subject::Loss(_)
+                if self.scenario.spec().flaws.iter().any(|flaw| self.scenario.settings.flaw(flaw.id)) =>
+            {
+                violation()
+            }
             Subject::Loss(write) => self.lost_write(write).map(|(_, reason)| reason).or_else(violation),
             Subject::Violation => violation(),
             Subject::Request(request) if request.outcome == RequestStatus::Refused => self.rejection(request),

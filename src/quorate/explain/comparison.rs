@@ -76,6 +76,15 @@ impl RunComparison {
         self.differences().chain(&self.remaining)
     }
 
+    /// Returns the difference in leaders, if the headline is about safety and one run has more takeovers than the other.
+    pub(crate) fn other_takeovers(&self) -> Option<&Difference> {
+        self.differences().next().filter(|first| first.topic() == Topic::Safety)?;
+        self.aspects.iter().find(|one| {
+            matches!((&one.original, &one.edited), (RunFact::Leaders(_, before), RunFact::Leaders(_, now))
+                if before.len() != now.len() && !is_equivalent(&one.original, &one.edited))
+        })
+    }
+
     /// Returns whether the headline is about how long requests or outages take.
     pub(crate) fn is_about_time(&self) -> bool {
         let topic = self.differences().next().map(Difference::topic);

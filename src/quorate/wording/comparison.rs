@@ -58,26 +58,27 @@ impl RunComparison {
     /// Describes what weighs against the headline: a failure that remains, or else the other main difference.
     #[must_use]
     pub fn trade_off(&self, lang: Lang) -> Option<TradeOff> {
-        let (label, clause, effect) = match (&self.remaining, self.differences().nth(1)) {
-            (Some(Difference { original, edited, .. }), _) => {
-                let label = if original == edited { text!("As before") } else { text!("This run fails") };
-                let is_about_overlap = matches!(edited, RunFact::DisjointQuorums(_));
-                (
-                    label,
-                    if is_about_overlap { edited.label(lang) } else { edited.clause(lang) },
-                    ChangeEffect::Worse,
-                )
-            }
-            (None, second) => {
-                let second = second?;
-                let (label, effect) = match second.effect {
-                    _ if Some(second) == self.cost.as_ref() => (text!("The cost"), ChangeEffect::Worse),
-                    ChangeEffect::Better => (text!("The gain"), ChangeEffect::Better),
-                    ChangeEffect::Worse | ChangeEffect::Neither => (text!("Also"), ChangeEffect::Neither),
-                };
-                (label, self.clause(second, lang), effect)
-            }
-        };
+        let (label, clause, effect) =
+            match (&self.remaining, self.differences().nth(1).or_else(|| self.other_takeovers())) {
+                (Some(Difference { original, edited, .. }), _) => {
+                    let label = if original == edited { text!("As before") } else { text!("This run fails") };
+                    let is_about_overlap = matches!(edited, RunFact::DisjointQuorums(_));
+                    (
+                        label,
+                        if is_about_overlap { edited.label(lang) } else { edited.clause(lang) },
+                        ChangeEffect::Worse,
+                    )
+                }
+                (None, second) => {
+                    let second = second?;
+                    let (label, effect) = match second.effect {
+                        _ if Some(second) == self.cost.as_ref() => (text!("The cost"), ChangeEffect::Worse),
+                        ChangeEffect::Better => (text!("The gain"), ChangeEffect::Better),
+                        ChangeEffect::Worse | ChangeEffect::Neither => (text!("Also"), ChangeEffect::Neither),
+                    };
+                    (label, self.clause(second, lang), effect)
+                }
+            };
         Some(TradeOff {
             label: [label.get(lang), lang.marks().colon].concat(),
             text: clause + lang.marks().stop,
@@ -242,7 +243,12 @@ impl RunComparison {
         let open = unfinished(edited, original).filter(|_| failures(edited) < failures(original));
         let single = match (effect, &worse[..], &better[..]) {
             (ChangeEffect::Worse, [], _) => open.as_ref(),
-            (ChangeEffect::Worse, [one], []) => Some(*one),
+            // A request without a value has no name that tells it from those that fail in both runs.
+            (ChangeEffect::Worse, [one], [])
+                if one.operation.command.op.value().is_some() || failures(original).total == 0 =>
+            {
+                Some(*one)
+            }
             (ChangeEffect::Better, [], [one]) => {
                 edited.counterpart(one).filter(|one| one.succeeded_at().is_some())
             }
