@@ -47,7 +47,7 @@ fn a_setting_that_saves_a_write_by_refusing_all_is_reported_with_both_and_has_a_
             .starts_with("S1 rejects the write because the ISR has only 2 members and the minimum is 3.")
     );
     assert_eq!(row(&session, "Succeeded on first try").expect("requests"), ["1 of 2", "0 of 2"]);
-    assert_eq!(session.frame().at, Time::ms(652));
+    assert_eq!(session.frame().at, Time::ms(651));
     let scenario = session.scenario_for_sweep();
     let mut search = RangeSearch::new(&scenario, min_isr, min_isr.range(&scenario).expect("a range"), 400)
         .expect("a search");

@@ -86,16 +86,21 @@ impl Cause {
             .filter(|_| comparison.is_about_time() || !edits.iter().all(changes_votes))
             .and_then(|runs| time_bars::pair_intervals(runs, focus.as_ref(), comparison));
         let reason = focus.as_ref().and_then(reason_for);
+        let cost_reason = cost.as_ref().and_then(reason_for).filter(|own| Some(own) != reason.as_ref());
+        let quoted_step = reason.iter().chain(&cost_reason).find_map(|own| match own.evidence[..] {
+            [step] if !own.is_of_original && edited.is_notable_step(step) => Some(edited.record_time(step)),
+            _ => None,
+        });
         Self {
             edits: LocalizedText::each(|lang| edits::describe(edits, unedited, edited.scenario, lang)),
-            cost_reason: cost.as_ref().and_then(reason_for).filter(|own| Some(own) != reason.as_ref()),
+            cost_reason,
             reason,
             caveat: runs
                 .filter(|_| focus.as_ref().is_some_and(|own| matches!(own.subject, Subject::Outage(_))))
                 .and_then(time_bars::describe_chance),
             votes_bars,
             time_bars,
-            moment: decided_at.flatten().unwrap_or_else(|| comparison.moment()),
+            moment: decided_at.flatten().or(quoted_step).unwrap_or_else(|| comparison.moment()),
         }
     }
 
