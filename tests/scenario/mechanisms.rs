@@ -208,7 +208,7 @@ fn a_lost_quorum_names_all_that_it_lacks() {
     assert_has(&mixed, "S5 is paused, and S3 and S4 are cut off from S1, so there is no quorum");
 
     let vote = narration(interrupted_vote(json!({"crash": "S1", "from": 25})));
-    assert_has(&vote, "S1 is down, S4 and S5 vote no, and a write needs an acknowledgement from S1.");
+    assert_has(&vote, "S1 is down, S4 and S5 vote no, and writes need acknowledgements that S1 cannot give.");
     assert!(!vote.contains("no quorum"), "{vote}");
 
     let arbiter = json!({"protocol": "raft", "nodes": 3, "arbiters": ["S3"], "leader": "S1", "faults": [{"crash": "S2", "from": 1000}]});
@@ -257,7 +257,7 @@ fn no_node_is_cut_off_from_itself() {
 #[test]
 fn a_round_after_which_the_asker_commits_does_not_explain_an_outage() {
     let session = with_fault("three-phase-commit/nobody-waits", json!({"crash": "S2", "from": 150}));
-    assert_eq!(more(&session), "S2 is down, and a write needs an acknowledgement from S2.");
+    assert_eq!(more(&session), "S2 is down, and writes need acknowledgements that S2 cannot give.");
 }
 
 #[test]
@@ -331,7 +331,7 @@ fn a_stuck_ending_names_the_shard_and_the_nodes_that_stay_blocked() {
 
 #[test]
 fn outages_that_wait_for_random_timeouts_are_not_put_down_to_the_edit() {
-    let session = edited(story("raft/in-both"), json!({"seed": 2}));
+    let session = edited(story("raft/leader-crash"), json!({"settings": {"election": [150, 600]}}));
     let caveat = session.what_changed().and_then(|changed| changed.cause.caveat.clone()).expect("a caveat");
     assert_eq!(caveat.en, "“Election timeout” is random, so an outage’s length can also differ by chance.");
 }

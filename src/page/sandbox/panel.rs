@@ -71,13 +71,11 @@ pub(crate) fn render_panel(props: &PanelProps) -> Html {
             <div class={classes!("say-words", is_alarming.then_some("broken"), (headline.len() > LONG_HEADLINE_BYTES).then_some("long"), if is_answer { "answer" } else { "status" })}>
                 <div role="status" aria-live="polite" aria-atomic="true">
                     <h2>{ tied(&with_non_breaking_spaces(&headline)) }</h2>
-                    if !is_answer { <p>{ tied(&detail) }</p> }
+                    <p>{ tied(&detail) }</p>
                 </div>
             </div>
             if is_answer {
-                // The cause comes last, because after several faults it is long enough to push the table out of sight.
                 if !host.read(Session::is_presented) { { host.render_changes_table(props) } }
-                <p class="cause" aria-live="polite">{ tied(&detail) }</p>
                 <div class="say-do suggestion">
                     <span class="going"><button id="go-on" class="go" type="button" onclick={host.perform_on_click(Playback::Play.into())}>{ text!("Continue").get(lang) }</button></span>
                 </div>

@@ -47,7 +47,7 @@ pub struct Cause {
     pub reason: Option<Reason>,
     /// The evidence for the cost, if the line below the headline gives one.
     pub cost_reason: Option<Reason>,
-    /// A reminder that the outages of both runs wait for random timeouts, unless the user has changed those.
+    /// A reminder that the outages of both runs wait for random timeouts.
     pub caveat: Option<LocalizedText>,
     /// A voting round of the original run, and the round of the edited run that corresponds to it.
     pub votes_bars: Option<[VotesBar; 2]>,

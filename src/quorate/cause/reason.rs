@@ -117,19 +117,16 @@ impl RunExplainer<'_> {
     /// stuck, it also matters whether a fault is permanent.
     fn contents(&self, record: &Record, is_stuck: bool) -> (RecordDetail, Option<(ImpairmentKind, bool)>) {
         let takes = Span(0);
-        match self.cluster.trace().sending(record).unwrap_or(record).detail() {
-            RecordDetail::Send { message, .. } => (RecordDetail::Send { message, takes }, None),
-            RecordDetail::Return { request, outcome, .. } => {
-                (RecordDetail::Return { request, outcome, takes }, None)
-            }
-            RecordDetail::Fault { which, opens } => {
-                let fault = self.impairment(&self.cluster.faults()[which]);
-                (
-                    RecordDetail::Fault { which: 0, opens },
-                    Some((fault.kind, is_stuck && fault.until.is_none())),
-                )
-            }
-            other => (other, None),
+        let detail = self.cluster.trace().sending(record).unwrap_or(record).detail();
+        if let RecordDetail::Send { message, .. } = detail {
+            (RecordDetail::Send { message, takes }, None)
+        } else if let RecordDetail::Return { request, outcome, .. } = detail {
+            (RecordDetail::Return { request, outcome, takes }, None)
+        } else if let RecordDetail::Fault { which, opens } = detail {
+            let fault = self.impairment(&self.cluster.faults()[which]);
+            (RecordDetail::Fault { which: 0, opens }, Some((fault.kind, is_stuck && fault.until.is_none())))
+        } else {
+            (detail, None)
         }
     }
 

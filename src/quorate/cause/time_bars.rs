@@ -69,10 +69,11 @@ pub(super) fn pair_intervals(
         let both = both.filter(|(a, b)| a.ended_at().is_some() && b.ended_at().is_some());
         of_request(both.max_by_key(|(a, b)| duration(a, own).abs_diff(duration(b, other)))?.0)
     };
+    let is_about_outage = focus.is_some_and(|focus| matches!(focus.subject, Subject::Outage(_)));
     let typical =
         || Some([Some(other_bars.write(typical_write(other)?)), Some(own_bars.write(typical_write(own)?))]);
     let mut bars = (comparison.is_about_throughput().then(typical).flatten().filter(differs))
-        .or(of_subject.filter(differs))
+        .or(of_subject.filter(|bars| is_about_outage || differs(bars)))
         .or_else(|| outages().max_by_key(|outage| outage.length()).map(of_outage).filter(differs))
         .or_else(|| most_changed().filter(differs))?;
     if is_swapped {
@@ -116,8 +117,8 @@ fn matching_outage<'a>(outage: &Outage, own: &RunSummary, other: &'a RunSummary)
     })
 }
 
-/// Says that the longest outage of each run mostly waits for a random timeout, and for no fault, if the edit has left the range of
-/// that timeout alone.
+/// Says that the longest outage of each run mostly waits for a random timeout, and for no fault, if both runs can draw the
+/// same value for that timeout.
 pub(super) fn describe_chance(runs @ [original, edited]: [&RunExplainer<'_>; 2]) -> Option<LocalizedText> {
     let [before, now] = runs.map(|run| {
         let bar = TimedRun::new(run.scenario, run.cluster, &run.summary)?
@@ -126,9 +127,8 @@ pub(super) fn describe_chance(runs @ [original, edited]: [&RunExplainer<'_>; 2])
     });
     let bars = [before?, now?];
     let setting = edited.scenario.spec().settings.iter().find(|setting| {
-        let value = edited.scenario.settings.get(setting.id);
-        value.and_then(|own| own.durations()).is_some_and(|range| range.least < range.most)
-            && value == original.scenario.settings.get(setting.id)
+        let [before, now] = [original, edited].map(|run| run.scenario.settings.get(setting.id)?.durations());
+        before.zip(now).is_some_and(|(before, now)| before.least < now.most && now.least < before.most)
             && bars.iter().all(|bar| {
                 let waits = bar.parts.iter().filter(|part| part.setting == Some(setting.id));
                 2 * waits.map(|part| part.length().0).sum::<u64>() > bar.length().0

@@ -42,10 +42,8 @@ impl RunComparison {
         // A headline counts everything, so it is about the longest outage only if there is no other.
         let has_several = original.outages.len().max(edited.outages.len()) > 1;
         let mut candidates = aspects.clone();
-        candidates.retain(|one| match one.edited {
-            RunFact::Outage(_) => !has_several,
-            RunFact::Downtime(_) => has_several,
-            _ => true,
+        candidates.retain(|one| {
+            !matches!((&one.edited, has_several), (RunFact::Outage(_), true) | (RunFact::Downtime(_), false))
         });
         let cost = main_cost(&candidates, &original, &edited).cloned();
         let gain = main_gain(&candidates, cost.as_ref(), &original, &edited).cloned();
@@ -240,6 +238,7 @@ fn classify_differences(original: &RunSummary, edited: &RunSummary) -> Vec<Diffe
                 let is_lost_now =
                     |old: &&RequestSummary| edited.counterpart(old).is_some_and(|one| one.is_lost);
                 wrong_replies(edited) > wrong_replies(original)
+                    || has_more_downtime && edited.requests.len() > FEW_REQUESTS
                     || requests == ChangeEffect::Better
                         && new_failures(original, edited).first().is_some_and(is_lost_now)
             }

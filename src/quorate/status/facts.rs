@@ -92,7 +92,7 @@ impl StatusContext<'_> {
             state,
             leaders: claimants.minus(stale_leaders),
             stale_leaders,
-            falling_back: stale_leaders.iter().filter(|node| connectivity.falls_back(*node)).collect(),
+            falling_back: claimants.iter().filter(|node| connectivity.falls_back(*node)).collect(),
             shard: shard.filter(|_| self.summary.shards.len() > 1),
             new_round_blocker: self
                 .summary

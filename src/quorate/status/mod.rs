@@ -82,7 +82,7 @@ pub struct StatusFacts {
     pub leaders: NodeSet,
     /// The running nodes that believe that they lead, but have been replaced or reach no quorum.
     pub stale_leaders: NodeSet,
-    /// The stale leaders that acknowledge writes by themselves once they stop waiting for their replicas.
+    /// The leaders, stale or not, that acknowledge writes by themselves once they stop waiting for their replicas.
     pub falling_back: NodeSet,
     /// The faults that are in effect.
     pub faults: Vec<ImpairmentKind>,

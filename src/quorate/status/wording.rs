@@ -188,6 +188,14 @@ impl StatusContext<'_> {
             ServiceState::Failing => {
                 after_leader(but, said!(lang, "the latest requests timed out or were rejected"))
             }
+            ServiceState::Outage(OutageCause::WaitingForReplica(_))
+                if !facts.falling_back.and(facts.leaders).is_empty() =>
+            {
+                after_leader(
+                    but,
+                    said!(lang, "writes wait for replicas until a timeout, and then succeed without them"),
+                )
+            }
             ServiceState::Outage(cause) => {
                 // One count of votes would not say which of the two rules it is about.
                 let cause = if self.leader_awaiting_joint_quorum(facts).is_some() {
@@ -237,7 +245,7 @@ impl StatusContext<'_> {
             text!("{nodes} still believe that they lead, but cannot complete a new write"),
         ];
         clauses.extend(clause_about_nodes(facts.stale_leaders.minus(facts.falling_back), stale, lang));
-        clauses.extend(facts.falling_back.iter().map(|node| {
+        clauses.extend(facts.falling_back.and(facts.stale_leaders).iter().map(|node| {
             said!(lang, "{node} still believes that it leads, and can acknowledge writes alone once it stops waiting for replicas", node)
         }));
         clauses.extend(match self.suggest_manual_failover(facts) {

@@ -31,7 +31,11 @@ pub fn cause(cause: OutageCause, lang: Lang) -> String {
             said!(lang, "writes require more acknowledgements than there are replicas")
         }
         OutageCause::WaitingForReplica(nodes) => {
-            said!(lang, "a write needs an acknowledgement from {nodes}", nodes = listed_with_and(nodes, lang))
+            said!(
+                lang,
+                "writes need acknowledgements that {nodes} cannot give",
+                nodes = listed_with_and(nodes, lang)
+            )
         }
         OutageCause::TooFewInSync { in_sync, needed } => {
             said!(lang, "too few replicas are in sync ({in_sync} of the {needed} required)", in_sync, needed)

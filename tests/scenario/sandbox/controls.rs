@@ -401,6 +401,7 @@ fn an_old_source_that_will_fall_back_is_not_called_harmless() {
     let mut session = sandbox("mysql-semisync");
     play(&mut session, 500);
     cut_off(&mut session, NodeSet::only(NodeId(0)));
+    assert!(text(&session).contains("and then succeed without them"), "{}", text(&session));
     let timer =
         session.run().spec().timers.iter().position(|timer| timer.name == "Promote").expect("a timer");
     act(&mut session, ManualEdit::Timeout(NodeId(1), timer as u8));
