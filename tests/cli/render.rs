@@ -389,7 +389,7 @@ fn a_figure_and_an_image_draw_everything_between_since_and_at() {
         });
         assert_eq!(image, figure);
         assert!(
-            ["Prepare 1", "Accept 2", "Nobody knows yet.", "is chosen."]
+            ["Prepare 1", "Accept 2", "Nobody knows yet.", "is chosen"]
                 .iter()
                 .all(|text| image.contains(text)),
             "{image}"
@@ -438,7 +438,10 @@ fn a_long_range_keeps_its_ends_and_its_main_events() {
         "faults": [{"crash": "S1", "from": 4000}]"#;
     let drawn = sequence_texts("render-long.json", fields, "--since 1000 --at 8000");
     assert!(["crashed at 4000 ms", "Election, term 2"].iter().all(|text| drawn.contains(text)), "{drawn}");
-    assert!(drawn.matches("are omitted").count() >= 2 && drawn.matches("Append").count() < 12, "{drawn}");
+    assert!(
+        drawn.matches("messages omitted").count() >= 2 && drawn.matches("Append").count() < 12,
+        "{drawn}"
+    );
     assert!(!drawn.contains("Later messages"), "{drawn}");
 }
 
@@ -490,4 +493,54 @@ fn a_figure_file_samples_a_long_range_on_both_sides_of_each_boundary() {
 fn a_figure_file_has_every_tap_of_five_servers() {
     let five = file("render-five.json", r#"{"version": 1, "protocol": "raft", "nodes": 5}"#);
     assert_eq!(drawn_values(&rendered(&[&five, "--vary", "none", "--view", "quorums", "--html"])).len(), 32);
+}
+
+/// The texts of the picture of a scenario with these fields.
+fn texts_for(name: &str, fields: &str, args: &str) -> Vec<String> {
+    let scenario = file(&format!("render-{name}.json"), &format!(r#"{{"version": 1, {fields}}}"#));
+    let args = Vec::from_iter([scenario.as_str()].into_iter().chain(args.split(' ')));
+    texts(&Document::parse(&rendered(&args)).expect("well-formed XML"), "text")
+}
+
+#[test]
+fn different_nodes_never_get_the_same_shortened_name() {
+    for suffix in [".prod", ".eu-w1.prod"] {
+        let names = serde_json::json!([1, 2, 3].map(|number| format!("payments-pg-{number}{suffix}")));
+        let fields =
+            format!(r#""protocol": "raft", "nodes": 3, "leader": "S1", "duration": 400, "names": {names}"#);
+        for args in ["--view sequence", "--view sequence --width 360", "--show lanes --at 100"] {
+            let mut short = texts_for("names", &fields, args);
+            short.retain(|text| text.starts_with('p') && !text.contains(' '));
+            short.dedup();
+            assert_eq!(short.len(), 3, "{args}: {short:?}");
+        }
+    }
+}
+
+#[test]
+fn a_sequence_diagram_says_only_what_its_range_shows() {
+    let kafka = r#""protocol": "kafka", "nodes": 4, "network": {"delay": 10}, "duration": 1500, "clients": [],
+        "settings": {"min.insync.replicas": 2, "replica.lag.time.max.ms": 300},
+        "faults": [{"cut": {"from": ["S3"], "to": ["S1"]}, "from": 200}],
+        "by_hand": [{"propose": "S1", "write": {"value": "a"}, "at": 250}]"#;
+    let nil = r#""protocol": "tendermint", "nodes": 4, "clients": [], "faults": [{"crash": "S1", "from": 0}],
+        "by_hand": [{"propose": "S2", "write": {"value": "a"}, "at": 10}]"#;
+    let abd = r#""protocol": "abd", "nodes": 3, "duration": 650, "network": {"delay": 10},
+        "clients": [{"start": 150, "limit": 1, "target": "S2", "reads": 100}],
+        "faults": [{"cut": {"from": ["S1"]}, "from": 115, "until": 140}, {"crash": "S1", "from": 165, "until": 400}],
+        "by_hand": [{"propose": "S1", "write": {"value": "b"}, "at": 100}]"#;
+    let change =
+        r#""protocol": "raft", "nodes": 3, "leader": "S1", "changes": [{"at": 300, "weights": [2, 1, 1]}]"#;
+    for (fields, args, wanted, unwanted) in [
+        (kafka, "--since 200 --at 630", "only after the client has timed out", "retries"),
+        (kafka, "--since 200 --at 630", "waits for 3, drops S3 ✓", "2 of 2"),
+        (kafka, "--since 200 --at 400", "2 of 3, needs 3", "✓"),
+        (nil, "--since 0 --at 205", "3 of 4 vote nil", "0 of 4"),
+        (abd, "--since 150 --at 195", "Query x", "Write “b”"),
+        (change, "--since 290 --at 420", "operator", "client 2"),
+        (change, "--since 290 --at 420 --lang zh", "变更权重", "weights"),
+    ] {
+        let drawn = texts_for("range", fields, args).join(" ");
+        assert!(drawn.contains(wanted) && !drawn.contains(unwanted), "{wanted}: {drawn}");
+    }
 }

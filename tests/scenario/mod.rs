@@ -39,6 +39,7 @@ mod schema;
 mod second_opinions;
 mod sequence;
 mod sequence_figures;
+mod sequence_truth;
 mod sequence_whole;
 mod session;
 mod sites;

@@ -66,8 +66,14 @@ impl Trace {
         Some(Time(at_us.or_else(|| Some(self.stored_link(event)?.at_us))?.into()))
     }
 
+    /// Returns the links of a range of events, except for those of arrivals that nothing has held.
+    #[must_use]
+    pub fn stored_links(&self, events: std::ops::Range<u32>) -> &[Link] {
+        let index = |event| self.links.partition_point(|link| link.event < event);
+        &self.links[index(events.start)..index(events.end.max(events.start))]
+    }
+
     fn stored_link(&self, event: u32) -> Option<Link> {
-        let index = self.links.partition_point(|link| link.event < event);
-        self.links.get(index).copied().filter(|link| link.event == event)
+        self.stored_links(event..event.saturating_add(1)).first().copied()
     }
 }

@@ -358,6 +358,7 @@ fn render_lane_overlays(
     };
     let height = lanes.height();
     let chip = chosen.and_then(|place| marks.get(place)).cloned();
+    let names = Vec::from_iter(NodeId::all(lanes.nodes).map(|id| host.node_name(id).to_string()));
     html! {
         <>
             <svg class="pic-windows" width="100%" height={round(height)}>
@@ -369,7 +370,7 @@ fn render_lane_overlays(
                 </defs>
                 <g class="pic-names" font-size={round(draw::name_size(lanes))} aria-hidden="true">
                     { for weights_now.iter().zip(NodeId::all(lanes.nodes)).map(|(weight, id)| html! {
-                        <LaneLabel key={id.index()} lanes={*lanes} node={id} name={host.node_name(id)} weight={*weight} is_chosen={node == Some(id)} />
+                        <LaneLabel key={id.index()} lanes={*lanes} node={id} name={draw::lane_name(lanes, id, &names)} weight={*weight} is_chosen={node == Some(id)} />
                     }) }
                 </g>
                 <g clip-path="url(#pic-lanes-clip)" aria-hidden="true">

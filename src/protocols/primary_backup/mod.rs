@@ -202,7 +202,7 @@ impl Protocol for PrimaryBackup {
 
     fn layout(config: &Config) -> crate::model::picture::Layout {
         let mut layout = picture::layout();
-        layout.ignores_votes = !config.settings.wait;
+        (layout.ignores_votes, layout.works_without_quorum) = (!config.settings.wait, true);
         layout
     }
 

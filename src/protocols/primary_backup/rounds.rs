@@ -43,7 +43,7 @@ pub(super) const ROUNDS: RoundTable = RoundTable {
         (&["StepDown"], text!("steps down")),
         (&["AnswerAlone"], text!("stops waiting")),
         (&["Discard"], text!("discards {~from}")),
-        (&["LacksBefore"], text!("lacks {@prev}")),
+        (&["LacksBefore"], text!("no match at #{prev}")),
         (&["TellDeposed"], text!("in epoch {own}")),
         (&["Redirect"], text!("not the primary")),
     ],

@@ -117,7 +117,7 @@ impl RenderSelection<'_> {
         let statement =
             figure.apply_caption(figure.initial_index(), figure.describe_outcome(&scenario, &*run));
 
-        let sentence = figure.closing_sentence(&statement, &*run);
+        let sentence = figure.closing_sentence(&statement, &*run, self.excerpt.since);
         Ok(picture.draw_figure(
             &scenario,
             &mut *run,

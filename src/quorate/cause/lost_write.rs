@@ -98,6 +98,15 @@ impl RunExplainer<'_> {
                     write
                 );
             }
+            if taken_over < called {
+                return said!(
+                    lang,
+                    "{source} acknowledges {write} although {node} has already taken over",
+                    source,
+                    write,
+                    node
+                );
+            }
             let stored = said!(
                 lang,
                 "{write} is acknowledged but reaches only {holders}",

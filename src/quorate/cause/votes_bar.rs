@@ -261,7 +261,7 @@ impl RoundsWindow<'_> {
         during.into_iter().all(|own| own.rule.next().is_none() || !round.is_won()).then_some(())?;
         let segment = |(node, answer, is_reply): (NodeId, VoterResponse, bool)| {
             // The voter may be up, although its reply arrives after the requester has gone down.
-            let answer = if is_reply && answer == VoterResponse::Down { VoterResponse::Late } else { answer };
+            let answer = if is_reply && answer == VoterResponse::Down { VoterResponse::Lost } else { answer };
             let answer = if counted.contains(node) { VoterResponse::Yes } else { answer };
             VoterSegment { node, votes: tally.count.weight_of(node), answer }
         };

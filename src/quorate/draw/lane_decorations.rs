@@ -2,7 +2,7 @@
 
 use super::shape::{Shape, round};
 use crate::model::NodeId;
-use crate::view::scene::geometry::{FONT_SIZE_MIN, ellipsize, estimate_text_width};
+use crate::view::scene::geometry::{FONT_SIZE_MIN, estimate_text_width, shorten_name};
 use crate::view::{FaultBarRect, Lanes, TimelineFaultBar};
 
 /// The height of the time axis above the lanes, in pixels.
@@ -42,13 +42,18 @@ pub fn name_size(lanes: &Lanes) -> f64 {
     size * lanes.scale
 }
 
-/// Draws a lane's name, and its node's weight if there is room.
+/// Shortens the name of a node, given the names of `all` nodes, to fit before its lane.
+#[must_use]
+pub fn lane_name(lanes: &Lanes, id: NodeId, all: &[String]) -> String {
+    shorten_name(&all[id.index()], id.index() + 1, &mut all.iter().map(String::as_str), lanes.left - 6.0)
+}
+
+/// Draws a [`lane_name`], and its node's weight if there is room.
 #[must_use]
 pub fn lane_label(lanes: &Lanes, id: NodeId, name: &str, weight: u8) -> Vec<Shape> {
     let (size, y) = (name_size(lanes), lanes.y(id) + 4.5);
     if name.len() > 4 || !name.is_ascii() {
-        let name = ellipsize(name, FONT_SIZE_MIN * 0.9, lanes.left - 6.0);
-        let size = size.min((lanes.left - 8.0) / estimate_text_width(&name, 1.0)).max(FONT_SIZE_MIN);
+        let size = size.min((lanes.left - 8.0) / estimate_text_width(name, 1.0)).max(FONT_SIZE_MIN);
         return vec![Shape::words("lane-name", (4.0, y), name).at([("font-size", size)])];
     }
     let has_room = lanes.left > 50.0;

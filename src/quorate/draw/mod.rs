@@ -41,8 +41,8 @@ mod time_bar;
 
 pub(crate) use lane_decorations::AXIS_HEIGHT_PX;
 pub use lane_decorations::{
-    fault_box, fault_box_label, fault_label_width, hatches, lane_label, name_size, stop_sign_path, ticks,
-    violation_flag_path, violation_line,
+    fault_box, fault_box_label, fault_label_width, hatches, lane_label, lane_name, name_size, stop_sign_path,
+    ticks, violation_flag_path, violation_line,
 };
 pub use lanes::{LaneRenderer, decision_marker_position};
 pub use pen::{Colour, MessageLabel, Pen, StrokeStyle, TextStyle};

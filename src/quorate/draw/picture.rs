@@ -6,8 +6,8 @@ use super::poster::draw_diagram;
 use super::svg::{SvgPen, SvgWriter, Theme, escape_xml};
 use super::{
     ClusterDiagram, DiagramInput, LaneRenderer, SequenceExcerpt, Shape, StillSequence, fault_box,
-    fault_box_label, hatches, lane_label, name_size, round, stop_sign_path, ticks, violation_flag_path,
-    violation_line,
+    fault_box_label, hatches, lane_label, lane_name, name_size, round, stop_sign_path, ticks,
+    violation_flag_path, violation_line,
 };
 use crate::figure::Figure;
 use crate::model::picture::Layout;
@@ -445,10 +445,11 @@ impl Picture {
         let clip = clip
             .at([("x", left), ("width", lanes.width - left), ("height", high)])
             .with("viewBox", format!("{} 0 {} {}", round(left), round(lanes.width - left), round(high)));
+        let all = Vec::from_iter(frame.nodes.iter().map(|node| known.of(node.id)));
         let names = frame
             .nodes
             .iter()
-            .flat_map(|node| lane_label(&lanes, node.id, &known.of(node.id), node.weight))
+            .flat_map(|node| lane_label(&lanes, node.id, &lane_name(&lanes, node.id, &all), node.weight))
             .collect();
         let names = Shape::group("pic-names", names).at([("font-size", name_size(&lanes))]);
         let flags = wrong.iter().map(|(x, stuck)| {

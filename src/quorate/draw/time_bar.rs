@@ -3,7 +3,7 @@
 use super::caption::CaptionLayout;
 use super::{Picture, Shape};
 use crate::critical_path::{OutageRange, Part, PartKind, TimeBar, TimedRun, format_length};
-use crate::model::{Lang, Span, Time, said};
+use crate::model::{Lang, Names, Span, Time, said};
 use crate::scenario::Scenario;
 use crate::sim::SimulatedRun;
 use crate::verdict::RunSummary;
@@ -42,17 +42,17 @@ impl TimeDrawing {
     ) -> Self {
         let summary = RunSummary::of(run);
         let bar = TimedRun::new(scenario, run, &summary).and_then(|run| run.bar_at(at));
-        Self::of_bar(scenario, bar.map(|(bar, _)| bar), None, size, lang)
+        Self::of_bar(&scenario.names(lang), bar.map(|(bar, _)| bar), None, size, lang)
     }
 
-    fn of_bar(
-        scenario: &Scenario,
+    pub(super) fn of_bar(
+        names: &Names,
         bar: Option<TimeBar>,
         range: Option<OutageRange>,
         (width, height_max): (f64, f64),
         lang: Lang,
     ) -> Self {
-        let (names, mut caption) = (scenario.names(lang), CaptionLayout::new(width, 4.0));
+        let mut caption = CaptionLayout::new(width, 4.0);
         let title = bar
             .as_ref()
             .map_or_else(|| said!(lang, "There is no write or outage to show."), |bar| bar.title(lang));
@@ -112,7 +112,7 @@ impl Picture {
         let range = timed.zip(outage.flatten()).and_then(|(run, outage)| run.range(outage)?.finish());
         let size = (self.width / self.zoom(), IMAGE_HEIGHT_MAX_PX);
         let TimeDrawing { shape, height, description } =
-            TimeDrawing::of_bar(scenario, bar, range, size, self.lang);
+            TimeDrawing::of_bar(&scenario.names(self.lang), bar, range, size, self.lang);
         let shapes = vec![shape.with("transform", format!("scale({:.4})", self.zoom()))];
         self.render_captioned(shapes, height * self.zoom(), None, self.scenario_title(scenario), &description)
     }

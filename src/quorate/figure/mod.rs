@@ -83,27 +83,37 @@ impl Figure {
         }
     }
 
-    /// Returns whether a statement covers events after the time at which a sequence diagram must end.
+    /// Returns whether a statement may cover events after the time at which a sequence diagram must end.
     #[must_use]
     fn ends_before(&self, statement: &OutcomeStatement, run: &dyn SimulatedRun) -> bool {
         use RecordKind::{Call, Change, Fault, Return, Role};
-        let (trace, filter) = (run.trace(), RecordFilter::of(&[Call, Return, Fault, Change, Role]));
-        self.requested_time.filter(|at| self.view == View::Sequence && *at < statement.at).is_some_and(|at| {
-            trace.first(trace.after(at)..trace.records().len(), &filter, &mut |_, _| true).is_some()
-                || run.violations().iter().any(|violation| violation.at > at)
-        })
+        let Some(at) = self.requested_time.filter(|_| self.view == View::Sequence) else { return false };
+        // A statement about an earlier time may still sum up the downtime that later faults cause.
+        let kinds: &[_] =
+            if at < statement.at { &[Call, Return, Fault, Change, Role] } else { &[Fault, Change] };
+        let (trace, filter) = (run.trace(), RecordFilter::of(kinds));
+        trace.first(trace.after(at)..trace.records().len(), &filter, &mut |_, _| true).is_some()
+            || at < statement.at && run.violations().iter().any(|violation| violation.at > at)
     }
 
-    /// Returns the sentence below a still picture, which says so if it is about more than the picture shows.
+    /// Returns the sentence below a still picture that begins at `since`. It is empty if it may be about events that
+    /// the picture does not show. A figure with a control is about the outcome, and labels such a sentence instead.
     pub(crate) fn closing_sentence(
         &self,
         statement: &OutcomeStatement,
         run: &dyn SimulatedRun,
+        since: Option<Time>,
     ) -> LocalizedText {
-        let sentence = statement.sentence.clone();
-        match self.ends_before(statement, run) && sentence != LocalizedText::default() {
-            true => words!("Outcome of the whole run: {sentence}", sentence),
-            false => sentence,
+        let begins_after = since.filter(|_| self.view == View::Sequence).is_some_and(|since| {
+            statement.at < since
+                || run.trace().of_kind(RecordKind::Return).next().is_some_and(|(_, reply)| reply.at() < since)
+        });
+        match statement.sentence.clone() {
+            sentence if !begins_after && !self.ends_before(statement, run) => sentence,
+            sentence if self.control.is_some() && !sentence.en.is_empty() => {
+                words!("Outcome of the whole run: {sentence}", sentence)
+            }
+            _ => LocalizedText::default(),
         }
     }
 

@@ -474,6 +474,11 @@ impl StatementBuilder<'_> {
             RequestStatus::Succeeded => {
                 (GOOD_TONE_CLASS, words!("acknowledged"), words!("{write} is acknowledged", write))
             }
+            RequestStatus::SucceededAfterRetry if only.operation.tries == 1 => (
+                PLAIN_TONE_CLASS,
+                words!("late reply"),
+                words!("{write} is acknowledged only after the client has timed out", write),
+            ),
             RequestStatus::SucceededAfterRetry => (
                 PLAIN_TONE_CLASS,
                 words!("retried"),

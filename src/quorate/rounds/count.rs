@@ -19,6 +19,10 @@ pub struct VoteCount {
     pub needed: u32,
     /// The votes of all voters.
     pub total: u32,
+    /// The votes for no value, which only Tendermint has.
+    pub nil_votes: u32,
+    /// The nodes that the round waited for until they were removed from the write path, as from Kafka's ISR.
+    pub dropped_voters: NodeSet,
     /// The rule that gives the voters their weights; `None` if each has one vote.
     pub weights: Option<Rule>,
     /// The weight that each counted reply has added, if nodes can vote on behalf of a key's owners.
@@ -65,7 +69,7 @@ impl VoteCount {
             needed: needed.0 + others,
             total,
             weights: Some(weights),
-            weights_by_reply: Vec::new(),
+            ..Self::default()
         }
     }
 }
@@ -191,6 +195,9 @@ impl<'a> RoundReader<'a> {
                 count = self.count_votes(round, node, kind, rule, yes, result);
             }
         }
+        let last = end.unwrap_or(self.found_rounds.records.end - 1);
+        let nil = self.signed_values(kind, node, own.key, last).into_iter().filter(|value| value.is_nil);
+        count.nil_votes = nil.map(|value| rule.weight(value.signers).0).max().unwrap_or(0);
         let tally = &mut self.found_rounds.rounds[round].tallies[place];
         (tally.result, tally.end_record, tally.count) = (result, end, count);
     }
@@ -264,7 +271,13 @@ impl<'a> RoundReader<'a> {
                         }
                         Some(_) | None => 0,
                     };
-                    VoteCount::unweighted(granted_by, all, minimum.max(all.len() as u32))
+                    let before =
+                        self.write_path(node, false).participants.minus(self.run.plan().topology.arbiters);
+                    let dropped_voters = before.minus(all).minus(granted_by);
+                    VoteCount {
+                        dropped_voters,
+                        ..VoteCount::unweighted(granted_by, all, minimum.max(all.len() as u32))
+                    }
                 }
             }
         }

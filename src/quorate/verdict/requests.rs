@@ -10,7 +10,7 @@ use crate::sim::{Operation, RecordDetail, RecordKind, SimulatedRun};
 pub enum RequestStatus {
     /// The request received a reply without any timeout.
     Succeeded,
-    /// The request received a reply after an earlier attempt timed out.
+    /// The request received a reply after an attempt timed out, although the client may not have repeated it.
     SucceededAfterRetry,
     /// The request had no effect because it was rejected or aborted, or because another value was chosen.
     Refused,

@@ -2,6 +2,7 @@
 //! counted. Both come from [`crate::rounds`], which a page in parts loads after its first picture.
 
 use super::scene::clients::build_clients;
+use super::scene::network::partition_sides;
 use super::scene::wording::{EMPTY_SYMBOL, SceneFormatter};
 use super::scene::{counting_hue, promotion_obstacle};
 use super::sequence::{SequenceFormatter, window};
@@ -55,6 +56,14 @@ fn describe(words: &SceneFormatter, frame: &Frame) -> CurrentRound {
         Some(kind) => kind.round_start_rules.is_empty() || round.opening_rule.is_some(),
         None => words.spec.rounds.is_empty(),
     });
+    // In a partition, the side that can commit matters more than the elections of a minority.
+    let sides = partition_sides(words, frame);
+    let is_preferred = |round: &Round| {
+        let mut own = sides.iter().filter(|side| !side.nodes.and(round.requesters).is_empty());
+        own.any(|side| side.quorum_status.as_ref().is_some_and(|(_, has_quorum)| *has_quorum))
+    };
+    let has_preferred = whole.clone().any(is_preferred);
+    let whole = whole.filter(|round| !has_preferred || is_preferred(round));
     // Prefer rounds that count votes or replicate an entry, and of those the one that began or ended last.
     let latest = whole.clone().max_by_key(|round| {
         let end = round.tally().and_then(|tally| tally.end_record).unwrap_or(0);
@@ -96,7 +105,7 @@ fn describe_round(
     let Some(tally) = round.tally() else {
         let nodes = words.format_nodes(round.requesters);
         let progress = match round.log_index {
-            Some(_) => said!(lang, "{nodes} does not wait for the copies.", nodes),
+            Some(_) => said!(lang, "{nodes} did not wait for the copies.", nodes),
             None => said!(lang, "sent by {nodes}.", nodes),
         };
         return (texts.round_title(round), progress, Default::default());
@@ -106,13 +115,13 @@ fn describe_round(
         return (texts.round_title(round), describe_tally(words, tally), counted);
     };
     let title = match entry == EMPTY_SYMBOL {
-        true => said!(lang, "The new leader’s empty entry is committed"),
-        false => said!(lang, "“{entry}” is committed", entry),
+        true => said!(lang, "The new leader’s empty entry was committed"),
+        false => said!(lang, "“{entry}” was committed", entry),
     };
     let (votes, total) = (tally.count.votes, tally.count.total);
     let progress = match tally.count.voters.iter().all(|node| tally.count.weight_of(node) == 1) {
-        true => said!(lang, "a quorum has stored it ({votes} of {total} nodes).", votes, total),
-        false => said!(lang, "a quorum has stored it ({votes} of {total} votes).", votes, total),
+        true => said!(lang, "a quorum stored it ({votes} of {total} nodes).", votes, total),
+        false => said!(lang, "a quorum stored it ({votes} of {total} votes).", votes, total),
     };
     (title, progress, counted)
 }
@@ -152,7 +161,7 @@ fn describe_tally(words: &SceneFormatter, tally: &Tally) -> String {
         RoundResult::Won if count.weights.is_none() && !others.is_empty() => {
             said!(
                 lang,
-                "{node} has heard from {nodes}, which is enough.",
+                "{node} heard from {nodes}, which was enough.",
                 node,
                 nodes = words.format_nodes(others)
             )
@@ -161,7 +170,7 @@ fn describe_tally(words: &SceneFormatter, tally: &Tally) -> String {
             said!(lang, "{node} has {votes} of the {needed} votes that it needs.", node, votes, needed)
         }
         RoundResult::Won => {
-            said!(lang, "{node} has a quorum, with {votes} of {total} votes.", node, votes, total)
+            said!(lang, "{node} reached a quorum, with {votes} of {total} votes.", node, votes, total)
         }
         RoundResult::Refused | RoundResult::Abandoned => {
             said!(

@@ -99,11 +99,12 @@ pub(crate) fn reply_label(outcome: Outcome, lang: Lang) -> String {
         Outcome::Done => said!(lang, "done"),
         Outcome::Refused => said!(lang, "rejected"),
         Outcome::Unknown => said!(lang, "unknown"),
+        Outcome::Differs => said!(lang, "differs"),
+        Outcome::Redirect(Some(node)) => said!(lang, "ask {node}", node),
+        Outcome::Redirect(None) => said!(lang, "no leader known"),
+        Outcome::Held => said!(lang, "held"),
         Outcome::Value(_)
-        | Outcome::Differs
-        | Outcome::Redirect(_)
         | Outcome::Granted(_)
-        | Outcome::Held
         | Outcome::Siblings { .. }
         | Outcome::Names(_)
         | Outcome::Level(_) => outcome.to_string(),

@@ -204,11 +204,16 @@ impl RunComparison {
     fn outages(&self, lang: Lang) -> String {
         let [(count_before, before), (count, now)] =
             [&self.original, &self.edited].map(|run| (run.outages.len(), ms(run.downtime())));
+        let overlap = || {
+            let [one, other] = [&self.original.outages[0], &self.edited.outages[0]];
+            one.start_time() <= other.until && other.start_time() <= one.until
+        };
         let text = match (count_before, count) {
             (_, 0) => text!("there is no longer an outage"),
             (0, 1) => text!("there is now an outage of {now} ms"),
             (0, _) => text!("there are now {count} outages, of {now} ms in total"),
-            (1, 1) => text!("the outage lasts {now} ms instead of {before} ms"),
+            (1, 1) if overlap() => text!("the outage lasts {now} ms instead of {before} ms"),
+            (1, 1) => text!("the outage of {before} ms is gone, but there is another of {now} ms"),
             (1, _) => text!("there are {count} outages of {now} ms in total, instead of one of {before} ms"),
             (_, 1) => {
                 text!("there is one outage of {now} ms, instead of {count_before} of {before} ms in total")
@@ -268,7 +273,10 @@ impl RunComparison {
                 let text = match one.outcome {
                     RequestStatus::Succeeded => text!("{request} now succeeds on the first try"),
                     RequestStatus::SucceededAfterRetry if effect == ChangeEffect::Better => {
-                        text!("{request} now succeeds after a retry")
+                        text!("{request} now succeeds, after a timeout")
+                    }
+                    RequestStatus::SucceededAfterRetry if one.operation.tries == 1 => {
+                        text!("{request} times out before it succeeds")
                     }
                     RequestStatus::SucceededAfterRetry => text!("{request} times out and needs a retry"),
                     RequestStatus::Refused => text!("{request} is rejected"),

@@ -139,10 +139,10 @@ fn the_caption_follows_a_write_a_crash_and_an_election() {
     let mut rest = captions.iter();
     for [start, end] in [
         ["Append a, term 1: S2 has 1 of the 3 votes that it needs.", "(1)"],
-        ["“a” is committed: a quorum has stored it (3 of 5 nodes).", "(3)"],
+        ["“a” was committed: a quorum stored it (3 of 5 nodes).", "(3)"],
         ["No leader: waiting for a node to time out and ask for votes.", "(0)"],
         ["Election, term", "has 2 of the 3 votes that it needs. (2)"],
-        ["The new leader’s empty entry is committed:", "(3)"],
+        ["The new leader’s empty entry was committed:", "(3)"],
     ] {
         assert!(rest.any(|own| own.starts_with(start) && own.ends_with(end)), "{start}: {captions:#?}");
     }
@@ -263,4 +263,17 @@ fn unequal_weights_keep_the_logs_on_a_phone() {
             assert!(marks.iter().any(|mark| mark.text == "client"), "the change has no client of its own");
         }
     }
+}
+
+#[test]
+fn in_a_partition_the_caption_follows_the_side_that_commits() {
+    let mut session = sandbox("raft");
+    play(&mut session, 1_000);
+    let follower = session.frame().nodes.iter().find(|node| !node.leads).expect("a follower").id;
+    cut_off(&mut session, NodeSet::only(follower));
+    for _ in 0..40 {
+        play(&mut session, 50);
+        assert!(!caption(&session).starts_with("Election"), "{}", caption(&session));
+    }
+    assert!(session.frame().nodes[follower.index()].epoch > 2, "the follower holds elections");
 }

@@ -8,7 +8,7 @@ pub(super) const ROUNDS: RoundTable = RoundTable {
         (&["Fence"], text!("fences {broker}")),
         (&["Elect", "ElectUnclean"], text!("elects {leader}")),
         (&["Shrink"], text!("{follower} lags")),
-        (&["RecordIsr"], text!("ISR of {size}")),
+        (&["RecordIsr", "LearnIsr"], text!("ISR of {size}")),
         (&["NotEnoughReplicas"], text!("ISR of {size}, needs {needed}")),
     ],
 };

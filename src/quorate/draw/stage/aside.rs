@@ -11,7 +11,7 @@ use crate::model::picture::LogDisplay;
 use crate::model::{NodeId, said};
 use crate::view::HUES;
 use crate::view::scene::aside::{LogRow, SceneLogCell, SceneLogTable, SceneSidePanel};
-use crate::view::scene::geometry::{FONT_SIZE_MIN, Rect, ellipsize, estimate_text_width};
+use crate::view::scene::geometry::{FONT_SIZE_MIN, Rect, estimate_text_width};
 use crate::view::scene::positions::NAME_MAX;
 use crate::view::scene::wording::{CAS_ARROW, ChipFill, FormattedChip};
 
@@ -130,8 +130,13 @@ impl DrawingBuilder<'_> {
         shapes.extend(pinned.map(|_| Shape::path("sc-axis mean", polyline_path(gap))));
         for (row, place) in table.rows.iter().zip(0_u8..) {
             let y = area.top() + head + (f64::from(place) + 0.5) * high;
-            let name =
-                fitted_text("bold start", (area.left(), y), font + 1.0, names, self.node_name(row.node));
+            let name = fitted_text(
+                "bold start",
+                (area.left(), y),
+                font + 1.0,
+                names,
+                &self.short_name(row.node, names),
+            );
             let mut inside = vec![with_highlight_keys(name, &row.node.to_string())];
             for index in shown() {
                 let cell = Rect::from_centre(
@@ -401,11 +406,7 @@ impl DrawingBuilder<'_> {
         for (node, levels) in lines {
             let points: Vec<_> = levels.iter().enumerate().map(point).collect();
             let (Some(first), Some(last)) = (points.first(), points.last()) else { continue };
-            let name = format!(
-                "{} {}",
-                ellipsize(self.node_name(*node), font, 40.0),
-                (levels[0] * 10.0).round() / 10.0
-            );
+            let name = format!("{} {}", self.short_name(*node, 34.0), (levels[0] * 10.0).round() / 10.0);
             let mut inside = vec![
                 Shape::path("sc-level", polyline_path(points.iter().copied())),
                 Shape::circle("sc-step on", *last, 4.0),

@@ -208,7 +208,10 @@ impl DrawingBuilder<'_> {
             } else {
                 self.positions.is_compact
             };
-            if is_small && !quorum.is_complete && !self.scene.partition_sides.is_empty() {
+            if is_small
+                && !quorum.is_complete
+                && self.scene.partition_sides.iter().any(|side| side.quorum_status.is_some())
+            {
                 continue;
             }
             let own = Some(quorum.members.minus(quorums.overlap))

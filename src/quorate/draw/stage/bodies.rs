@@ -10,7 +10,7 @@ use crate::model::picture::{GroupArrangement as Pattern, GroupFrame, NodeShape};
 use crate::model::{NodeId, NodeSet, said};
 use crate::sim::Health;
 use crate::view::scene::actors::{FormattedCardRow, SceneNode};
-use crate::view::scene::geometry::{FONT_SIZE_MIN, Point, Rect, ellipsize, estimate_text_width};
+use crate::view::scene::geometry::{FONT_SIZE_MIN, Point, Rect, estimate_text_width, shorten_name};
 
 impl DrawingBuilder<'_> {
     /// Draws the groups' titles, boxes and footers, and the connecting lines of grids and trees.
@@ -199,7 +199,13 @@ impl DrawingBuilder<'_> {
             let name = [&actor.name, number].into_iter().find(|name| text_fits(name, own.w - 3.0));
             shapes.extend(name.map(|name| fitted_text("node-name bold", at, 12.0, own.w - 3.0, name)));
         } else {
-            shapes.push(fitted_text("node-name bold", at, font + 3.0, own.w - 5.0, &actor.name));
+            shapes.push(fitted_text(
+                "node-name bold",
+                at,
+                font + 3.0,
+                own.w - 5.0,
+                &self.short_name(actor.id, own.w - 5.0),
+            ));
         }
         let at = (0.0, (own.h * 0.19).max(7.0) - lift);
         shapes
@@ -265,7 +271,7 @@ impl DrawingBuilder<'_> {
         if actor.has_leader_crown && self.scene.is_live {
             shapes.push(crown((0.0, own.top()), sizes.font / 18.0));
         }
-        let name = ellipsize(&actor.name, FONT_SIZE_MIN, inner.right() - x + 4.0);
+        let name = self.short_name(actor.id, (inner.right() - x + 4.0) * 0.9);
         let size = fitting_font_size(&name, font, inner.right() - x);
         let used = x + estimate_text_width(&name, size) + 8.0;
         shapes.push(text("node-name bold start", (x, line), size, name));
@@ -444,6 +450,11 @@ impl DrawingBuilder<'_> {
 
     pub(super) fn node_name(&self, node: NodeId) -> &str {
         &self.scene.nodes[node.index()].name
+    }
+
+    pub(super) fn short_name(&self, node: NodeId, width_max: f64) -> String {
+        let mut all = self.scene.nodes.iter().map(|own| &*own.name);
+        shorten_name(self.node_name(node), node.index() + 1, &mut all, width_max)
     }
 
     /// Selects up to `limit` rows to show on a node's card. Empty rows are dropped first, unless the run is live and its

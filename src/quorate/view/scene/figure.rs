@@ -175,7 +175,10 @@ fn add_vote_counts(words: &SceneFormatter, frame: &Frame, scene: &mut Scene) {
         (!rule.voters().and(nodes).is_empty()).then_some((text, votes >= needed))
     };
     for side in &mut scene.partition_sides {
-        side.quorum_status = count(side.nodes).or(side.quorum_status.take());
+        // A plain count would hide why enough votes are no quorum, such as that some of them say no.
+        let own = side.quorum_status.take();
+        let agrees = |(_, is_enough): &(String, bool)| own.as_ref().is_none_or(|own| own.1 == *is_enough);
+        side.quorum_status = count(side.nodes).filter(agrees).or(own);
     }
     let all = NodeSet::full(frame.nodes.len());
     let shortfall =

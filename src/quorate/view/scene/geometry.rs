@@ -137,12 +137,15 @@ pub(crate) fn estimate_text_width(text: &str, size: f64) -> f64 {
     text.chars().map(letter).sum::<f64>() * size
 }
 
-/// Shortens text to fit a width. The ellipsis goes before the last two characters, because names often differ only
-/// there.
+/// Shortens text to fit a width, with an ellipsis before its last two characters.
 pub(crate) fn ellipsize(text: &str, size: f64, width_max: f64) -> String {
+    ellipsize_before(text, 2, size, width_max)
+}
+
+fn ellipsize_before(text: &str, tail_chars: usize, size: f64, width_max: f64) -> String {
     let mut out = text.to_owned();
     if estimate_text_width(text, size) > width_max {
-        let end = out.split_off(text.char_indices().nth_back(1).map_or(0, |(place, _)| place));
+        let end = out.split_off(text.char_indices().nth_back(tail_chars - 1).map_or(0, |(place, _)| place));
         while out.chars().count() > 1
             && estimate_text_width(&out, size) + size + estimate_text_width(&end, size) > width_max
         {
@@ -151,4 +154,30 @@ pub(crate) fn ellipsize(text: &str, size: f64, width_max: f64) -> String {
         out = format!("{out}…{end}");
     }
     out
+}
+
+/// Shortens a node's name to fit a width in the smallest font, so that the result matches no other of `all` names. If
+/// there is no room for the part that differs, the name ends with the node's `number`.
+pub(crate) fn shorten_name(
+    name: &str,
+    number: usize,
+    all: &mut dyn Iterator<Item = &str>,
+    width_max: f64,
+) -> String {
+    let size = FONT_SIZE_MIN * 0.9;
+    let fits = |text: &str| estimate_text_width(text, size) <= width_max;
+    if fits(name) || name.chars().count() <= 4 {
+        return name.to_owned();
+    }
+    let others = Vec::from_iter(all.filter(|other| *other != name));
+    let is_distinct = |short: &String| {
+        let (head, tail) = short.rsplit_once('…').unwrap_or_default();
+        others.iter().all(|other| !other.starts_with(head) || !other.ends_with(tail))
+    };
+    let shorter = (2..name.chars().count()).map(|tail| ellipsize_before(name, tail, size, width_max));
+    let found = shorter.enumerate().take_while(|(index, short)| *index == 0 || fits(short));
+    found
+        .map(|(_, short)| short)
+        .find(is_distinct)
+        .unwrap_or_else(|| ellipsize(&format!("{name}#{number}"), size, width_max))
 }

@@ -278,10 +278,16 @@ fn node_quorum_rule<'a>(words: &SceneFormatter<'a>, node: &'a NodeFrame) -> &'a 
 }
 
 /// Returns the quorum rules in effect in a frame, one for each set of voters. If nodes disagree, the rule from the
-/// latest epoch is used.
+/// latest epoch is used, and within it the rule of the longest log.
 fn active_quorum_rules<'a>(words: &SceneFormatter<'a>, frame: &'a Frame) -> Vec<&'a Rule> {
-    let mut nodes: Vec<&NodeFrame> = frame.nodes.iter().filter(|node| node.weight > 0).collect();
-    nodes.sort_by_cached_key(|node| u64::from(u32::MAX - node.epoch));
+    quorum_rules_of(words, frame, NodeSet::full(frame.nodes.len()))
+}
+
+/// Like `active_quorum_rules`, but asks only the nodes in `among`.
+fn quorum_rules_of<'a>(words: &SceneFormatter<'a>, frame: &'a Frame, among: NodeSet) -> Vec<&'a Rule> {
+    let mut nodes =
+        Vec::from_iter(frame.nodes.iter().filter(|node| node.weight > 0 && among.contains(node.id)));
+    nodes.sort_by_cached_key(|node| u64::from(u32::MAX - node.epoch) << 32 | u64::from(u32::MAX - node.last));
     let mut rules: Vec<&Rule> = Vec::new();
     for rule in nodes.into_iter().map(|node| node_quorum_rule(words, node)) {
         if rule.phases() > 0

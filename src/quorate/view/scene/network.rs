@@ -1,7 +1,8 @@
 //! The network in a scene: the sides of a partition with their votes, and the links to draw.
 
+use super::count::weights_matter;
 use super::wording::SceneFormatter;
-use super::{DETAILED_NODES_MAX, active_quorum_rules};
+use super::{DETAILED_NODES_MAX, quorum_rules_of};
 use crate::model::{NodeId, NodeSet, Rule, Weight, said};
 use crate::sim::{FaultKind, Frame, Health};
 use crate::wording::fault;
@@ -42,7 +43,7 @@ pub(crate) enum LinkState {
 
 /// Returns the sides of a partition, ordered by their first node, or an empty list if the network is connected. A
 /// link that works in either direction connects its nodes.
-pub(super) fn partition_sides(words: &SceneFormatter, frame: &Frame) -> Vec<PartitionSide> {
+pub(crate) fn partition_sides(words: &SceneFormatter, frame: &Frame) -> Vec<PartitionSide> {
     let all = NodeSet::full(frame.nodes.len());
     let (mut left, mut sides) = (all, Vec::new());
     while let Some(first) = left.iter().next() {
@@ -65,12 +66,22 @@ pub(super) fn partition_sides(words: &SceneFormatter, frame: &Frame) -> Vec<Part
     sides
 }
 
-/// Describes the votes of a side's running nodes, and returns whether they form a quorum.
+/// Describes the most votes that a running node can collect on a side, under the rule that the side's nodes use, and
+/// returns whether they form a quorum.
 fn side_quorum_status(words: &SceneFormatter, frame: &Frame, side: NodeSet) -> Option<(String, bool)> {
     let lang = words.lang;
-    let is_up = |node: NodeId| frame.nodes[node.index()].health != Health::Crashed;
-    let up: NodeSet = side.iter().filter(|node| is_up(*node)).collect();
+    let is_up = |node: NodeId| frame.nodes[node.index()].health == Health::Up;
+    // In a weighted vote, only the supporters count.
+    let path = words.run.write_paths().first().map(|change| change.path).filter(|path| path.may_vote_no);
+    let running: NodeSet = side.iter().filter(|node| is_up(*node)).collect();
+    let supporters = path.map_or(running, |path| running.and(path.voters));
+    let reached = |node: NodeId| {
+        let linked = supporters.minus(frame.nodes[node.index()].unreachable).iter();
+        linked.filter(|other| !frame.nodes[other.index()].unreachable.contains(node)).collect::<NodeSet>()
+    };
     let one = |rule: &Rule| {
+        let sets = running.iter().map(reached);
+        let up = sets.max_by_key(|set| (rule.is_quorum(0, *set), rule.weight(*set))).unwrap_or_default();
         let enough: Vec<usize> = (0..rule.phases()).filter(|phase| rule.is_quorum(*phase, up)).collect();
         let verdict = match enough.as_slice() {
             [] => said!(lang, "no quorum"),
@@ -83,7 +94,16 @@ fn side_quorum_status(words: &SceneFormatter, frame: &Frame, side: NodeSet) -> O
         let would_do =
             completed.iter().all(is_up) && (0..rule.phases()).all(|phase| rule.is_quorum(phase, completed));
         let text = match rule.phase_expr(0).map(|_| completed.minus(up)) {
-            None => format!("{} · {verdict}", format_vote_share(words, rule, 0, up)),
+            None => {
+                let (votes, needed) = rule.own_count(0, up);
+                let next = rule.next().filter(|next| votes >= needed && !next.is_quorum(0, up));
+                let share = match format_vote_share(words, next.unwrap_or(rule), 0, up) {
+                    share if next.is_some() => said!(lang, "new weights: {share}", share),
+                    share if supporters != running => said!(lang, "in favour: {share}", share),
+                    share => share,
+                };
+                format!("{share} · {verdict}")
+            }
             Some(missing) if enough.is_empty() && would_do && (1..=3).contains(&missing.len()) => {
                 let missing = words.names.apply(&crate::view::names::nodes(missing.iter(), lang));
                 said!(lang, "no quorum; add {missing} to form one", missing)
@@ -92,8 +112,9 @@ fn side_quorum_status(words: &SceneFormatter, frame: &Frame, side: NodeSet) -> O
         };
         (text, enough.len() == rule.phases())
     };
-    let is_own = |rule: &&Rule| !words.layout.is_unanimous && !rule.voters().and(side).is_empty();
-    let own = active_quorum_rules(words, frame).into_iter().filter(is_own);
+    let has_quorums = !(words.layout.is_unanimous || words.layout.works_without_quorum)
+        && weights_matter(words.spec, words.layout);
+    let own = quorum_rules_of(words, frame, side).into_iter().filter(|_| has_quorums);
     own.map(one)
         .reduce(|one, other| (format!("{}{}{}", one.0, lang.marks().semicolon, other.0), one.1 && other.1))
 }

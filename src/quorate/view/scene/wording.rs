@@ -257,6 +257,12 @@ impl<'a> SceneFormatter<'a> {
             said!(lang, "read")
         } else if let Op::Reweigh { .. } = op {
             self.weight_change_label()
+        } else if let Op::Acquire { .. } = op {
+            said!(lang, "acquire")
+        } else if let Op::Prolong { .. } = op {
+            said!(lang, "renew")
+        } else if let Op::Release { .. } = op {
+            said!(lang, "release")
         } else if let Op::Tree(TreeOp::Move(..)) = op {
             "mv".to_owned()
         } else if let Op::Tree(TreeOp::Make(path) | TreeOp::MakeDir(path)) = op {
@@ -291,6 +297,10 @@ impl<'a> SceneFormatter<'a> {
             format!("CAS {} → {}", self.format_value(expect), self.format_value(value))
         } else if let Op::Pair { a, b, value } = op {
             format!("{a}, {b} = {}", self.format_value(value))
+        } else if let Op::Reweigh { .. } = op {
+            said!(lang, "change the weights")
+        } else if let Op::Acquire { key } = op {
+            said!(lang, "lock {key}", key = literals.format_key(key))
         } else {
             self.names.apply(&op.to_string())
         }

@@ -76,15 +76,20 @@ impl SequenceBuilder<'_> {
     }
 
     /// Ends a lane's open leader band if `is_leader` is set, and its open crash or pause band otherwise.
-    fn end_band(&mut self, lane: usize, is_leader: bool, step: Option<usize>) {
+    fn end_band(&mut self, lane: usize, is_leader: bool, step: usize) {
         let is_open = |band: &&mut NodeStateBand| {
             band.lane == lane && band.hue.is_some() == is_leader && band.until.is_none()
         };
-        let Some(place) = self.diagram.bands.iter_mut().rposition(|band| is_open(&band)) else { return };
-        match step {
-            Some(_) => self.diagram.bands[place].until = step,
-            None => _ = self.diagram.bands.remove(place),
+        if let Some(band) = self.diagram.bands.iter_mut().rfind(is_open) {
+            band.until = Some(step);
         }
+    }
+
+    /// Drops the bands that begin after the last step, and ends there those that end after it.
+    pub(super) fn clip_bands(&mut self) {
+        let (last, bands) = (self.diagram.steps.len().checked_sub(1), &mut self.diagram.bands);
+        bands.retain(|band| band.from <= last && (last.is_some() || band.until.is_none()));
+        bands.iter_mut().for_each(|band| band.until = band.until.min(last));
     }
 
     pub(super) fn on_health_change(&mut self, place: usize, record: &Record) {
@@ -116,7 +121,7 @@ impl SequenceBuilder<'_> {
             self.diagram.steps[step].mark =
                 Some(self.fault_mark(record, fault.filter(|_| !self.lanes.has_multiple_nodes(lane))));
             if record.kind == RecordKind::Crash {
-                self.end_band(lane, true, Some(step));
+                self.end_band(lane, true, step);
             }
             self.diagram.bands.extend((!was_stopped).then_some(NodeStateBand {
                 lane,
@@ -126,7 +131,7 @@ impl SequenceBuilder<'_> {
             }));
         } else if was_stopped && !stops {
             let step = self.push_step(lane, place, StepOrdering::Global);
-            self.end_band(lane, false, Some(step));
+            self.end_band(lane, false, step);
             let lang = self.formatter.lang;
             let text = if record.kind == RecordKind::Boot {
                 said!(lang, "restarts")
@@ -170,12 +175,12 @@ impl SequenceBuilder<'_> {
             .iter()
             .any(|band| band.lane == lane && band.hue == Some(hue) && band.until.is_none());
         if !leads || !is_leading {
-            let step =
-                self.find_step(lane, self.trace.event_of(place)).or(self.diagram.steps.len().checked_sub(1));
+            // A change that has no step of its own takes effect at the next step.
+            let step = self.find_step(lane, self.now.0).unwrap_or(self.diagram.steps.len());
             self.end_band(lane, true, step);
             self.diagram.bands.extend((leads && word.is_stable_leader()).then_some(NodeStateBand {
                 lane,
-                from: step,
+                from: Some(step),
                 until: None,
                 hue: Some(hue),
             }));

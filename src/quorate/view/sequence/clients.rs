@@ -5,78 +5,29 @@ use super::{ArrowStyle, SequenceArrow, SequenceColour, StepOrdering};
 use crate::check::guarantees::Staleness;
 use crate::model::{NodeSet, Op, Outcome, RequestId, said};
 use crate::rounds::VoterResponse;
-use crate::sim::{Record, RecordDetail, RecordFilter, RecordKind, SimulatedRun};
-use crate::verdict::{RunSummary, is_violating_reply};
-
-/// The maximum number of records to search for a request's arrival.
-const ARRIVAL_SEARCH_RECORDS_MAX: usize = 20_000;
-
-/// Returns the writes of a finished run that were acknowledged and then lost.
-pub(crate) fn lost_writes(run: &dyn SimulatedRun) -> Vec<RequestId> {
-    let summary = (run.computed() >= run.end()).then(|| RunSummary::of(run));
-    let lost = summary.iter().flat_map(|summary| &summary.requests).filter(|request| request.is_lost);
-    lost.map(|request| request.operation.command.request).collect()
-}
+use crate::sim::{InputKind, Record, RecordDetail, RecordKind, RequestEvents};
+use crate::verdict::is_violating_reply;
+use crate::view::scene::clients::client_of;
 
 impl SequenceBuilder<'_> {
-    /// Returns the index of the record at which the request sent in `call` arrives or is lost, or `None` if it is
-    /// still in flight. Request arrivals are not recorded, but they are the only node events that do not start with
-    /// a record of their cause.
-    pub(super) fn find_request_arrival(&self, call: usize, last_arrivals: &mut [usize]) -> Option<usize> {
-        let (own, end) = (&self.trace.records()[call], self.scope.records.end);
-        let RecordDetail::Call { command, .. } = own.detail() else { return None };
-        let kinds = [
-            RecordKind::Because,
-            RecordKind::Send,
-            RecordKind::Decide,
-            RecordKind::Role,
-            RecordKind::Unheard,
-            RecordKind::Return,
-        ];
-        let (earlier, mut is_answered) = (last_arrivals[own.node.index()], false);
-        let records = call + 1..end.min(call + ARRIVAL_SEARCH_RECORDS_MAX);
-        let found =
-            self.trace.first(records, &RecordFilter::of(&kinds).at(own.node), &mut |place, record| {
-                let detail = record.detail();
-                if let RecordDetail::Return { request, .. } | RecordDetail::LostAnswer { request, .. } =
-                    detail
-                {
-                    is_answered = request == command.request;
-                    is_answered
-                } else if let RecordDetail::LostRequest { command: lost, .. } = detail {
-                    lost.request == command.request
-                } else {
-                    place > earlier && self.trace.records_until(self.trace.event_of(place) - 1) == place
-                }
-            });
-        if let Some(found) =
-            found.filter(|found| self.trace.records()[*found].kind != RecordKind::Unheard && !is_answered)
-        {
-            last_arrivals[own.node.index()] = found;
-        }
-        // A node that does nothing but reply leaves no record.
-        if is_answered || found.is_none() && end > call + ARRIVAL_SEARCH_RECORDS_MAX {
-            Some(call)
-        } else {
-            found
-        }
+    /// Whether a request comes from a recording of a real system, which does not say when it arrived.
+    pub(super) fn is_recorded_request(&self, call: &Record) -> bool {
+        let RecordDetail::Call { command, .. } = call.detail() else { return false };
+        self.formatter.run.history().events(command.request) == Some(RequestEvents::default())
     }
 
-    /// The event in which a repeated request arrives or is lost, if the node does not answer, send or decide
-    /// anything for it.
-    pub(super) fn ineffective_retry_event(&self, call: &Record, arrival: usize) -> Option<u32> {
-        let RecordDetail::Call { attempt: 2.., command } = call.detail() else { return None };
-        let history = self.formatter.run.history();
-        let returned = history
-            .operation_index(command.request)
-            .and_then(|index| history.operations()[index as usize].returned);
-        let is_answered = returned.is_some_and(|(at, _, outcome)| {
-            outcome != Outcome::Unknown && at - call.at() < self.idle_threshold
+    /// Whether a repeated request gets no reply, and its node sends and decides nothing in the event `arrival`.
+    pub(super) fn is_ineffective_retry(&self, call: usize, arrival: u32) -> bool {
+        let RecordDetail::Call { attempt: 2.., command } = self.trace.records()[call].detail() else {
+            return false;
+        };
+        let is_answered = self.formatter.run.history().events(command.request).is_some_and(|events| {
+            let reply = events.reply.and_then(|reply| self.trace.link(reply));
+            events.last_attempt == self.trace.event_of(call)
+                && reply.is_some_and(|link| link.input == InputKind::Reply)
         });
-        let (event, own) = (self.trace.event_of(arrival), self.trace.records()[arrival].kind);
         let has_effect = |record: &Record| !matches!(record.kind, RecordKind::Because | RecordKind::Unheard);
-        let is_fruitless = own != RecordKind::Call && !self.trace.event(event).iter().any(has_effect);
-        (!is_answered && is_fruitless && !self.scope.shows_every_event).then_some(event)
+        !is_answered && !self.trace.event(arrival).iter().any(has_effect) && !self.scope.shows_every_event
     }
 
     pub(super) fn on_request_arrival(&mut self, place: usize, call: usize) {
@@ -86,7 +37,9 @@ impl SequenceBuilder<'_> {
         else {
             return;
         };
-        let lost = if let RecordDetail::LostRequest { cut, .. } = self.trace.records()[place].detail() {
+        let lost = if let Some(RecordDetail::LostRequest { cut, .. }) =
+            self.trace.event(self.now.0).first().map(Record::detail)
+        {
             Some(cut)
         } else {
             None
@@ -131,6 +84,7 @@ impl SequenceBuilder<'_> {
             to_step: None,
             colour,
             style,
+            is_critical: true,
             send_record: None,
             heading: None,
         });
@@ -168,8 +122,8 @@ impl SequenceBuilder<'_> {
         } else if let RecordDetail::Return { request, outcome, .. } = detail {
             self.on_client_reply(place, lane, request, outcome);
         } else if let RecordDetail::LostAnswer { request, .. } = detail {
-            let Some(client) = self.lanes.client_lane(request.client) else { return };
-            let from = self.replying_step(place, lane);
+            let ends = self.lanes.client_lane(request.client).zip(self.reply_steps.remove(&place));
+            let Some((client, from)) = ends else { return };
             let (arrow, step) = (
                 self.add_client_arrow(from, client),
                 self.add_loss_step(place, (client, from), VoterResponse::Cut, None, NodeSet::EMPTY),
@@ -178,12 +132,16 @@ impl SequenceBuilder<'_> {
         }
     }
 
-    /// Returns the index of the diagram step in a node's `lane` at which its reply to a client starts, adding a
-    /// step if necessary.
-    fn replying_step(&mut self, place: usize, lane: usize) -> usize {
-        let is_up = |last: &usize| self.diagram.steps[*last].mark.as_ref().is_none_or(|mark| mark.event != 0);
-        let last = self.last_step_by_lane[lane].filter(is_up);
-        last.unwrap_or_else(|| self.push_step(lane, place, StepOrdering::WithinLane))
+    /// Finds or adds the step at which a node sends the reply that ends in the record `end`.
+    pub(super) fn on_reply_sent(&mut self, place: usize, end: usize) {
+        let record = &self.trace.records()[end];
+        let has_client = client_of(record).and_then(|client| self.lanes.client_lane(client)).is_some();
+        if let Some(lane) =
+            self.lanes.node_lane(record.node).filter(|_| has_client || self.formatter.layout.chosen.is_none())
+        {
+            let step = self.find_or_push_step(lane, place);
+            self.reply_steps.insert(end, step);
+        }
     }
 
     fn on_client_reply(&mut self, place: usize, lane: usize, request: RequestId, outcome: Outcome) {
@@ -218,23 +176,36 @@ impl SequenceBuilder<'_> {
         } else {
             self.formatter.reply_label(outcome)
         };
+        let sender = self.reply_steps.remove(&place);
         let Some(client) = self.lanes.client_lane(request.client) else {
             // A proposer's own note says what was chosen.
             if self.formatter.layout.chosen.is_none() || is_wrong {
-                let step = self.replying_step(place, lane);
+                let step = sender.unwrap_or_else(|| self.push_step(lane, place, StepOrdering::WithinLane));
                 self.append_note(step, text, colour);
             }
             return;
         };
-        // A client that times out has not received a message.
-        if outcome != Outcome::Unknown && repliers.is_empty() {
-            repliers.push(self.replying_step(place, lane));
+        // A reply names its request, unless that is the last one on its lane.
+        let mut calls =
+            self.request_arrows.iter().rev().filter(|(_, arrow)| {
+                self.diagram.steps[self.diagram.arrows[**arrow].from_step].lane == client
+            });
+        let is_last = calls.next().is_some_and(|(call, _)| {
+            matches!(self.trace.records()[*call].detail(), RecordDetail::Call { command, .. } if command.request == request)
+        });
+        let text = match operation.filter(|_| !is_last) {
+            Some(own) => {
+                format!("{}{}{text}", self.formatter.request_label(own.command.op), lang.marks().colon)
+            }
+            None => text,
+        };
+        // A recording does not say when a reply was sent.
+        if outcome != Outcome::Unknown && self.trace.link(self.now.0).is_none() {
+            repliers.push(self.push_step(lane, place, StepOrdering::WithinLane));
         }
-        let step = self.push_step(
-            client,
-            place,
-            if repliers.is_empty() { StepOrdering::Global } else { StepOrdering::WithinLane },
-        );
+        repliers.extend(sender.filter(|sender| !repliers.contains(sender)));
+        // Whatever arrives after the reply is drawn after it, because the client has not waited for it.
+        let step = self.push_step(client, place, StepOrdering::Global);
         self.append_note(step, text, colour);
         self.diagram.steps[step].is_failure = is_failure;
         for from in repliers {

@@ -1,6 +1,6 @@
 //! Computes logical clocks and the happens-before relation, considering only the messages that are drawn.
 
-use super::{Diagram, MarkKind, SequenceStep, StepOrdering};
+use super::{Diagram, MarkKind, SequenceStep};
 
 impl SequenceStep {
     /// Whether a message was lost here, so that nothing was received.
@@ -12,9 +12,7 @@ impl SequenceStep {
 
     /// Returns whether a node or client sends or receives a message at this step.
     pub(crate) fn is_send_or_receive(&self) -> bool {
-        !self.is_loss()
-            && self.order != StepOrdering::Unconstrained
-            && (self.has_outgoing_arrow || !self.incoming_arrows.is_empty())
+        !self.is_loss() && (self.has_outgoing_arrow || !self.incoming_arrows.is_empty())
     }
 }
 

@@ -56,14 +56,22 @@ pub(super) fn fold_repetitions(
     }
     folds.extend(collapse_middle_repetitions(run, &items[first..], lang));
     for cut in &scope.outline.cuts {
-        let is_cut =
-            |message: &&RoundMessage| cut.contains(&message.send_record) && message.from != message.to;
-        let [from, to] = [cut.start, cut.end].map(|record| run.trace().records()[record].at());
-        let of_clients = run.trace().select(cut.clone(), &[RecordKind::Call, RecordKind::Return], &[]).len();
-        let (messages, ms) =
-            (all.messages.iter().filter(is_cut).count() + of_clients, (to - from).as_ms().round());
-        let text = said!(lang, "{messages} messages in {ms} ms are omitted", messages, ms);
-        folds.push(FoldedRange { records: cut.clone(), text });
+        // Faults are drawn even inside a cut, so each side counts its own messages.
+        let faults = run.trace().select(cut.clone(), &[RecordKind::Fault, RecordKind::Change], &[]);
+        let mut start = cut.start;
+        for end in faults.into_iter().chain([cut.end]) {
+            let records = std::mem::replace(&mut start, end)..end;
+            let is_cut = |own: &&RoundMessage| records.contains(&own.send_record) && own.from != own.to;
+            let of_clients =
+                run.trace().select(records.clone(), &[RecordKind::Call, RecordKind::Return], &[]);
+            let messages = all.messages.iter().filter(is_cut).count() + of_clients.len();
+            let text = if messages > 0 {
+                said!(lang, "{messages} messages omitted", messages)
+            } else {
+                String::new()
+            };
+            folds.push(FoldedRange { records, text });
+        }
     }
     let is_folded = |record: usize| folds.iter().any(|fold| fold.records.contains(&record));
     for (round, is_drawn) in all.rounds.iter().zip(&mut selection.is_round_drawn) {

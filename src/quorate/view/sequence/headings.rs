@@ -73,6 +73,13 @@ impl SequenceBuilder<'_> {
                 .iter()
                 .any(|message| self.rounds.messages[*message].role != MessageRole::Request);
         let title = self.texts.round_title(round);
+        let previous = (0..id).rev().find(|own| self.heading_index_by_round[*own].is_some());
+        let is_repeat = previous.map(|own| &self.rounds.rounds[own]).is_some_and(|previous| {
+            previous.request.map(|own| own.code) == round.request.map(|own| own.code)
+                && previous.requesters == round.requesters
+                && round.messages.iter().all(|own| self.rounds.messages[*own].role != MessageRole::Refusal)
+        });
+        let request = self.texts.request_signature(round, &title).filter(|_| !is_repeat).unwrap_or_default();
         let accessible_text = self.texts.describe_round(round, &title);
         self.heading_index_by_round[id] = Some(self.diagram.headings.len());
         self.diagram.steps[step].heading = Some(self.diagram.headings.len());
@@ -81,6 +88,7 @@ impl SequenceBuilder<'_> {
             summary: self.texts.heading_summary(round),
             accessible_text,
             title,
+            request,
             tally: tally.map(heading_tally),
             hue,
             step_range: (step, step),

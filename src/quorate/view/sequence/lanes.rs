@@ -3,7 +3,7 @@
 use super::selection::MessageSelection;
 use super::{SequenceLane, SequenceScope};
 use crate::model::picture::{Layout, NodeShape};
-use crate::model::{ClientId, Fingerprint, NodeId, NodeSet, said};
+use crate::model::{ClientId, Fingerprint, NodeId, NodeSet, Op, RequestId, said};
 use crate::rounds::{MessageRole, RoundResult, Rounds};
 use crate::sim::{RecordFilter, RecordKind};
 use crate::view::scene::clients::client_of;
@@ -60,12 +60,18 @@ impl LaneAssignment {
             clients.clear();
         }
         let client_lanes = if clients.len() > CLIENTS_MAX { 1 } else { clients.len() };
+        let is_operator = |client: &ClientId| {
+            let first = run.history().operation_index(RequestId { client: *client, seq: 1 });
+            first.is_some_and(|first| {
+                matches!(run.history().operations()[first as usize].command.op, Op::Reweigh { .. })
+            })
+        };
+        let count =
+            clients.iter().filter(|client| !is_operator(client)).count().max(run.plan().clients.len());
         let name = |client: &ClientId| match clients.len() > CLIENTS_MAX {
             true => said!(lang, "clients"),
-            false => words.client_name(
-                client.0,
-                clients.len().max(run.plan().clients.len()).max(usize::from(client.0)),
-            ),
+            false if is_operator(client) => said!(lang, "operator"),
+            false => words.client_name(client.0, count.max(usize::from(client.0))),
         };
         let lane = |name| SequenceLane {
             nodes: NodeSet::EMPTY,

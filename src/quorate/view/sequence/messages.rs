@@ -24,13 +24,6 @@ impl<'a> SequenceBuilder<'a> {
         self.message_round(message).is_some_and(Round::has_broadcast_votes)
     }
 
-    /// Whether a vote without a tally makes its receiver send something.
-    fn is_answered_at_once(&self, vote: &RoundMessage) -> bool {
-        let arrival = vote.end_record.map_or(&[][..], |end| self.trace.event(self.trace.event_of(end)));
-        self.message_round(vote).is_some_and(|round| round.tallies.is_empty())
-            && arrival.iter().any(|record| record.sends().is_some())
-    }
-
     fn is_negative_vote(&self, message: &RoundMessage) -> bool {
         self.formatter
             .spec
@@ -85,6 +78,12 @@ impl<'a> SequenceBuilder<'a> {
                 .entry(subject << 24 | (from as u64) << 16 | (to as u64) << 8 | outcome)
                 .or_insert(place);
             self.merged_receivers[first].insert(message.to);
+            for (drawn, own) in [(first, place)]
+                .into_iter()
+                .chain(self.selection.replies[first].zip(self.selection.replies[place]))
+            {
+                self.is_critical[drawn] |= self.is_critical[own];
+            }
             self.selection.is_message_drawn[place] = first == place && from != to;
         }
     }
@@ -149,7 +148,6 @@ impl<'a> SequenceBuilder<'a> {
         let is_tallied = round.is_some_and(|round| round.tally().is_some());
         let style = match message.role {
             _ if message.loss_reason(self.trace).is_some() => ArrowStyle::Faint,
-            MessageRole::Refusal if round.is_some() => ArrowStyle::Refusal,
             MessageRole::Request if !self.is_broadcast_vote(&message) => ArrowStyle::Request,
             MessageRole::Grant | MessageRole::Request
                 if is_tallied && !message.is_counted && message.end_record.is_some() =>
@@ -169,6 +167,7 @@ impl<'a> SequenceBuilder<'a> {
             to_step: None,
             colour,
             style,
+            is_critical: self.is_critical[id],
             send_record: Some(place),
             heading,
         });
@@ -215,23 +214,6 @@ impl<'a> SequenceBuilder<'a> {
                 shares,
                 self.merged_receivers[id],
             )
-        } else if self.is_broadcast_vote(&message)
-            && !self.scope.shows_every_event
-            && !self.is_answered_at_once(&message)
-        {
-            // All votes that contribute to a node's result end at one mark, so that a phase takes only one column.
-            let tally = self
-                .message_round(&message)
-                .and_then(|round| round.tallies.iter().find(|tally| tally.node == message.to));
-            let is_decided = |result| matches!(result, RoundResult::Won | RoundResult::Refused);
-            match tally
-                .filter(|tally| is_decided(tally.result))
-                .and_then(|tally| tally.end_record)
-                .filter(|end| *end > place)
-            {
-                Some(end) => return self.deferred_arrows.entry(end).or_default().push(arrow),
-                None => self.push_step(lane, place, StepOrdering::Unconstrained),
-            }
         } else {
             let step = self.push_step(lane, place, StepOrdering::WithinLane);
             self.arrival_steps[id] = Some(step);
@@ -267,7 +249,10 @@ impl<'a> SequenceBuilder<'a> {
         };
         let side = u64::from(is_from_before && answer != VoterResponse::Down);
         let key = round.map(|round| (round as u64) << 16 | (lane as u64) << 8 | (answer as u64) << 1 | side);
-        if let Some(step) = key.and_then(|key| self.shared_steps.get(&key)).filter(|step| **step > sender) {
+        let is_shareable = |step: &&usize| {
+            **step > sender && (answer != VoterResponse::Down || self.last_step_by_lane[lane] == Some(**step))
+        };
+        if let Some(step) = key.and_then(|key| self.shared_steps.get(&key)).filter(is_shareable) {
             return *step;
         }
         let step = self.push_step(
@@ -347,26 +332,21 @@ impl<'a> SequenceBuilder<'a> {
 
     /// Draws the result of a node's tally. In an all-to-all round, that is a mark on its lane.
     pub(super) fn on_tally_result(&mut self, place: usize, round: usize, node: NodeId, result: RoundResult) {
-        let (own, arrows) =
-            (&self.rounds.rounds[round], self.deferred_arrows.remove(&place).unwrap_or_default());
+        let own = &self.rounds.rounds[round];
         let (Some(lane), Some(heading)) = (self.lanes.node_lane(node), self.heading_index_by_round[round])
         else {
             return;
         };
         let is_voted = own.has_broadcast_votes();
         let key = 1 << 63 | (round as u64) << 16 | (lane as u64) << 8 | result as u64;
-        let is_after =
-            |step: &&usize| arrows.iter().all(|arrow| self.diagram.arrows[*arrow].from_step < **step);
         let event = self.trace.event_of(place);
-        let step = match self.shared_steps.get(&key).filter(is_after) {
+        let step = match self.shared_steps.get(&key) {
             Some(step) => *step,
             None if is_voted => {
                 let known = self.find_step(lane, event).filter(|step| {
                     self.diagram.steps[*step].mark.is_none() && !self.diagram.steps[*step].has_outgoing_arrow
                 });
-                let step = known
-                    .filter(|_| self.scope.shows_every_event)
-                    .unwrap_or_else(|| self.push_step(lane, place, StepOrdering::WithinLane));
+                let step = known.unwrap_or_else(|| self.push_step(lane, place, StepOrdering::WithinLane));
                 let is_won = result == RoundResult::Won;
                 let similar =
                     own.tallies.iter().filter(|tally| tally.result == result).map(|tally| tally.node);
@@ -387,7 +367,6 @@ impl<'a> SequenceBuilder<'a> {
             }
             None => self.find_or_push_step(lane, place),
         };
-        arrows.into_iter().for_each(|arrow| self.connect_arrow(arrow, step));
         if own.tally().is_some_and(|tally| tally.node == node) {
             self.diagram.headings[heading].step_range.1 = step;
         }

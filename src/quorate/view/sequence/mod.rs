@@ -10,6 +10,7 @@
 //! | the messages that are drawn | `selection` |
 //! | rounds that repeat | `fold` |
 //! | the lanes and their order | `lanes` |
+//! | the items to draw, in the order of the trace | `items` |
 //! | steps, arrows and bands | `steps`, `messages`, `clients`, `bands` |
 //! | headings and their colours | `headings` |
 //! | texts; the contents of menus | `words`; `details` |
@@ -23,6 +24,7 @@ mod details;
 
 mod fold;
 mod headings;
+mod items;
 mod lanes;
 mod messages;
 mod outline;
@@ -32,7 +34,6 @@ mod times;
 pub(crate) mod window;
 mod words;
 
-pub(crate) use clients::lost_writes;
 pub use details::{MessageDetails, describe_event_rules};
 pub(crate) use lanes::has_client_nodes;
 pub(crate) use outline::Outline;
@@ -170,7 +171,7 @@ pub(crate) enum StepOrdering {
     Global,
     /// After the earlier steps in the same lane.
     WithinLane,
-    /// No constraint. Used for the end of a message that has no effect.
+    /// No constraint. Used for what is not on a lane, such as the end of a lost message.
     Unconstrained,
 }
 
@@ -239,6 +240,8 @@ pub(crate) struct SequenceArrow {
     pub to_step: Option<usize>,
     pub colour: SequenceColour,
     pub style: ArrowStyle,
+    /// Whether the message is on the critical path of a reply to a client, a new leader or a won round.
+    pub is_critical: bool,
     /// The index of the send record, or `None` for a client request or reply.
     pub send_record: Option<usize>,
     /// The index of the heading of the message's round.
@@ -249,11 +252,10 @@ pub(crate) struct SequenceArrow {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum ArrowStyle {
     Request,
-    /// A reply or broadcast vote that has an effect.
+    /// A refusal, or a reply or broadcast vote that has an effect.
     Reply,
     /// A message that was lost or not counted.
     Faint,
-    Refusal,
     Client,
 }
 
@@ -262,6 +264,8 @@ pub(crate) struct RoundHeading {
     /// The record with which the round begins.
     pub start_record: usize,
     pub title: String,
+    /// The paper's name for the request, with the fields that the title lacks. It is empty in a routine repeat.
+    pub request: String,
     /// A description of the round's tally, or of why it has none.
     pub summary: String,
     pub tally: Option<HeadingTally>,

@@ -2,48 +2,28 @@
 
 use super::fold::{FoldedRange, fold_repetitions};
 use super::headings::RoundHues;
+use super::items::SequenceItem;
 use super::lanes::LaneAssignment;
-use super::selection::{MessageSelection, RETRIES};
+use super::selection::MessageSelection;
 use super::words::SequenceFormatter;
 use super::{
     ColouredText, Diagram, Divider, NoteAnchor, SequenceColour, SequenceScope, SequenceStep, StepOrdering,
     StoryNote,
 };
 use crate::model::{Fact, NodeId, NodeSet, RequestId, Span, Time, said};
-use crate::rounds::{MessageRole, RoundResult, Rounds};
-use crate::sim::{Fault, FaultKind, LossReason, Record, RecordDetail, RecordFilter, RecordKind, Trace};
+use crate::rounds::{RoundResult, Rounds};
+use crate::sim::{Fault, FaultKind, LossReason, Record, RecordDetail, RecordKind, Trace};
 
 use crate::view::scene::wording::SceneFormatter;
 use std::cell::OnceCell;
 use std::collections::BTreeMap;
 
-/// The minimum idle time to omit from the diagram, as a duration and as a multiple of the median message delay. The
-/// larger value applies.
-const OMITTED_IDLE_TIME_MIN: (Span, u64) = (Span::ms(25), 4);
+/// A wait gets a gap marker if it lasts this many median message delays, within these bounds.
+const GAP_DELAYS_MIN: u64 = 4;
+const GAP_BOUNDS: (Span, Span) = (Span::ms(25), Span::ms(100));
 /// The name of the protocol rule that fires when a participant in an atomic commit protocol keeps waiting for the
 /// outcome.
 const IN_DOUBT_RULE_NAME: &str = "InDoubt";
-
-/// An item to add to the diagram. Items for the same record are drawn in the order of these variants.
-#[derive(Clone, Copy)]
-pub(super) enum SequenceItem {
-    /// The end of a collapsed range of repeated rounds, given by its index in `folds`.
-    FoldEnd(usize),
-    /// A client request arrives. Contains the index of the record in which it was sent.
-    RequestArrival(usize),
-    /// A message arrives or is lost.
-    MessageEnd(usize),
-    /// A node finishes counting the votes of a round.
-    TallyEnd(usize, NodeId),
-    /// Any other record.
-    OtherRecord,
-    RoundStart(usize),
-    MessageSent(usize),
-    /// A violation, by its index.
-    Violation(usize),
-    /// An author's note, by index.
-    Note(usize),
-}
 
 pub(super) struct SequenceBuilder<'a> {
     pub formatter: &'a SceneFormatter<'a>,
@@ -55,26 +35,30 @@ pub(super) struct SequenceBuilder<'a> {
     pub lanes: LaneAssignment,
     pub hues: RoundHues,
     pub diagram: Diagram,
-    folds: Vec<FoldedRange>,
+    pub folds: Vec<FoldedRange>,
+    /// The texts of the folds that have ended since the last step. The next gap marker shows them.
+    ended_folds: Vec<String>,
+    /// The event of the item that is being added, and its time.
+    pub now: (u32, Time),
     /// The last step on each lane.
     pub last_step_by_lane: Vec<Option<usize>>,
     last_step_time: Time,
     pub idle_threshold: Span,
-    /// For each message in `rounds`, the index of its arrow in the diagram, if it is drawn. `arrival_steps` and
-    /// `merged_receivers` are also indexed by message.
+    /// For each message in `rounds`, the index of its arrow in the diagram, if it is drawn. The next three
+    /// fields are also indexed by message.
     pub arrow_index_by_message: Vec<Option<usize>>,
     pub arrival_steps: Vec<Option<usize>>,
     pub merged_receivers: Vec<NodeSet>,
+    pub is_critical: Vec<bool>,
     /// For each voting round, the index of its heading in the diagram, if it is drawn.
     pub heading_index_by_round: Vec<Option<usize>>,
-    /// The arrows that end at a later record, keyed by that record. These are votes that are counted there, and all
-    /// nodes' replies to a client.
-    pub deferred_arrows: BTreeMap<usize, Vec<usize>>,
-    /// The diagram steps at which several arrows of one round end together. The key packs the round, the lane and
+    /// The steps that stand for several losses, or for the tallies of several nodes, in one round. The key packs the round, the lane and
     /// the outcome, and the value is the step's index.
     pub shared_steps: BTreeMap<u64, usize>,
     /// The arrow of each client request, keyed by record index.
     pub request_arrows: BTreeMap<usize, usize>,
+    /// The step at which each reply to a client is sent, keyed by the index of the record in which it ends.
+    pub reply_steps: BTreeMap<usize, usize>,
     /// The requests that have no reply yet, each with the steps of the nodes that have executed it.
     pub pending_requests: Vec<(RequestId, Vec<usize>)>,
     /// The indices in the history of the reads that missed an earlier write. They are computed on first use.
@@ -112,12 +96,9 @@ impl<'a> SequenceBuilder<'a> {
             })
             .collect();
         delays.sort_by_cached_key(|delay| *delay);
-        let idle_threshold = OMITTED_IDLE_TIME_MIN
-            .0
-            .max(Span(OMITTED_IDLE_TIME_MIN.1 * delays.get(delays.len() / 2).copied().unwrap_or(0)));
-        // The gaps that the omitted messages leave between the main events are not worth a line each.
-        let idle_threshold =
-            Span(idle_threshold.0 * if scope.outline.kept_messages.is_some() { 4 } else { 1 });
+        let median = delays.get(delays.len() / 2).copied().unwrap_or(0);
+        let idle_threshold = Span(GAP_DELAYS_MIN * median).clamp(GAP_BOUNDS.0, GAP_BOUNDS.1);
+        let start = trace.records().get(scope.records.start).map_or(Time(0), Record::at);
         Self {
             formatter,
             trace,
@@ -136,8 +117,11 @@ impl<'a> SequenceBuilder<'a> {
             folds,
             idle_threshold,
             diagram: Diagram::default(),
-            last_step_time: Time(0),
-            deferred_arrows: BTreeMap::new(),
+            last_step_time: start,
+            ended_folds: Vec::new(),
+            now: (0, start),
+            is_critical: Vec::new(),
+            reply_steps: BTreeMap::new(),
             shared_steps: BTreeMap::new(),
             request_arrows: BTreeMap::new(),
             pending_requests: Vec::new(),
@@ -148,14 +132,19 @@ impl<'a> SequenceBuilder<'a> {
     }
 
     pub(super) fn build(mut self) -> Diagram {
+        self.is_critical = self.critical_messages();
         self.merge_similar_messages();
         self.add_initial_bands();
-        for (place, item) in self.collect_items() {
+        for (place, event, item) in self.collect_items() {
             let record = &self.trace.records()[place];
+            self.now = (event, self.trace.time_of(event).unwrap_or(record.at()));
             match item {
                 SequenceItem::FoldEnd(fold) => {
-                    self.push_divider(place, Divider::Omission, self.folds[fold].text.clone())
+                    self.ended_folds
+                        .extend(Some(self.folds[fold].text.clone()).filter(|text| !text.is_empty()));
+                    self.last_step_by_lane.fill(None);
                 }
+                SequenceItem::ReplySent(end) => self.on_reply_sent(place, end),
                 SequenceItem::RequestArrival(call) => self.on_request_arrival(place, call),
                 SequenceItem::MessageEnd(message) => self.on_arrival_or_loss(place, message),
                 SequenceItem::TallyEnd(round, node) => self.on_tally_end(place, round, node),
@@ -174,6 +163,10 @@ impl<'a> SequenceBuilder<'a> {
                 }
             }
         }
+        if !self.ended_folds.is_empty() {
+            self.mark_elapsed_time(self.scope.records.end - 1);
+        }
+        self.clip_bands();
         self.diagram.lanes = std::mem::take(&mut self.lanes.all);
         self.diagram.omissions = self.selection.omissions;
         self.diagram.omit_repeated_reasons();
@@ -182,145 +175,14 @@ impl<'a> SequenceBuilder<'a> {
         self.diagram
     }
 
-    fn collect_items(&mut self) -> Vec<(usize, SequenceItem)> {
-        use RecordKind::{Call, Return, Unheard};
-        let records = &self.scope.records;
-        let mut all: Vec<(usize, u64, SequenceItem)> = Vec::new();
-        all.extend(
-            self.folds
-                .iter()
-                .enumerate()
-                .map(|(fold, own)| (own.records.end, 0, SequenceItem::FoldEnd(fold))),
-        );
-        for (place, message) in self
-            .rounds
-            .messages
-            .iter()
-            .enumerate()
-            .filter(|(place, _)| self.selection.is_message_drawn[*place])
-        {
-            all.push((message.send_record, 6, SequenceItem::MessageSent(place)));
-            all.extend(message.end_record.map(|end| (end, 2, SequenceItem::MessageEnd(place))));
-        }
-        for (place, round) in
-            self.rounds.rounds.iter().enumerate().filter(|(place, _)| self.selection.is_round_drawn[*place])
-        {
-            // Place the heading at the first request, which may be sent long after the rule that opens the round.
-            let requests = round.messages.iter().filter(|message| self.selection.is_message_drawn[**message]);
-            let requests = requests
-                .map(|message| &self.rounds.messages[*message])
-                .filter(|message| message.role == MessageRole::Request);
-            let first = requests.map(|message| message.send_record).min();
-            let start = match first {
-                Some(first) if round.start_record < records.start || round.is_all_to_all() => first,
-                Some(_) | None => round.start_record.max(records.start),
-            };
-            all.push((start, 5, SequenceItem::RoundStart(place)));
-            let ends = round.tallies.iter().filter_map(|tally| Some((tally.end_record?, tally.node)));
-            all.extend(
-                ends.filter(|(end, _)| *end >= start)
-                    .map(|(end, node)| (end, 3, SequenceItem::TallyEnd(place, node))),
-            );
-        }
-        let filter = self.item_record_filter();
-        // Among the main events, only those that send or receive a message have notes.
-        let main_events = self
-            .scope
-            .outline
-            .kept_messages
-            .as_ref()
-            .map(|_| all.iter().map(|(record, ..)| self.trace.event_of(*record)).collect());
-        let (mut last_arrivals, mut omitted) = (vec![0; self.roles.len()], Vec::new());
-        self.trace.first(records.clone(), &filter, &mut |place, record| {
-            let is_of_client = matches!(record.kind, Call | Return | Unheard);
-            let is_minor = main_events.as_ref().is_some_and(|events: &Vec<u32>| {
-                is_of_client
-                    || record.kind == RecordKind::Because && !events.contains(&self.trace.event_of(place))
-            });
-            if !is_minor && (!is_of_client || !self.is_folded(place)) {
-                let arrival = (record.kind == Call)
-                    .then(|| self.find_request_arrival(place, &mut last_arrivals))
-                    .flatten();
-                if let Some(event) = arrival.and_then(|arrival| self.ineffective_retry_event(record, arrival))
-                {
-                    omitted.push(event);
-                    return false;
-                } else if record.kind == RecordKind::Because && omitted.contains(&self.trace.event_of(place))
-                {
-                    return false;
-                }
-                all.push((place, 4, SequenceItem::OtherRecord));
-                all.extend(arrival.map(|arrival| {
-                    (arrival, if arrival == place { 5 } else { 1 }, SequenceItem::RequestArrival(place))
-                }));
-            }
-            false
-        });
-        for (place, violation) in self.formatter.run.violations().iter().enumerate() {
-            let last = self.trace.records_until(violation.event).saturating_sub(1);
-            all.extend(records.contains(&last).then_some((last, 7, SequenceItem::Violation(place))));
-        }
-        for (note, (place, _)) in self.scope.notes.iter().enumerate() {
-            let record = place.preceding_record(self.trace);
-            all.extend((place.send_record.unwrap_or(record) >= records.start).then_some((
-                record,
-                7,
-                SequenceItem::Note(note),
-            )));
-        }
-        // The rounds may have been read beyond the end of the diagram.
-        all.retain(|(record, ..)| *record < records.end);
-        if !omitted.is_empty() {
-            self.selection.name_omission(RETRIES);
-        }
-        all.sort_by_cached_key(|(record, rank, _)| (*record as u64) << 3 | rank);
-        all.into_iter().map(|(record, _, item)| (record, item)).collect()
-    }
-
-    /// Returns the filter for records that may be drawn on their own, outside any message or round.
-    fn item_record_filter(&self) -> RecordFilter {
-        use RecordKind::{Boot, Call, Change, Crash, Decide, Pause, Resume, Return, Role, Unheard};
-        let spec = self.formatter.spec;
-        let mut filter = RecordFilter::of(&[
-            Call,
-            Return,
-            Unheard,
-            Boot,
-            Crash,
-            Pause,
-            Resume,
-            Role,
-            RecordKind::Fault,
-            Change,
-        ]);
-        for (_, code) in
-            spec.rules.iter().zip(0..=u8::MAX).filter(|(rule, _)| spec.rule_note(rule.name).is_some())
-        {
-            filter = filter.and(RecordKind::Because, code);
-        }
-        if spec.byzantine.is_some() {
-            filter = filter.and(Decide, 0);
-        }
-        filter
-    }
-
     pub(super) fn is_folded(&self, record: usize) -> bool {
         self.folds.iter().any(|fold| fold.records.contains(&record))
     }
 
-    /// Adds a step and returns its index. Inserts a divider first if the run has been idle for a long time.
+    /// Adds a step at the current item, and returns its index.
     pub(super) fn push_step(&mut self, lane: usize, record: usize, order: StepOrdering) -> usize {
-        let (at, event) = (self.trace.records()[record].at(), self.trace.event_of(record));
-        let is_after_cut =
-            self.diagram.steps.last().is_some_and(|last| last.divider == Some(Divider::Omission))
-                || self.diagram.steps.iter().all(|step| step.divider.is_some());
-
-        if at - self.last_step_time >= self.idle_threshold && !is_after_cut {
-            let text =
-                said!(self.formatter.lang, "+{ms} ms", ms = (at - self.last_step_time).as_ms().round());
-            self.push_divider(record, Divider::Omission, text);
-        }
-        self.last_step_time = at;
+        self.mark_elapsed_time(record);
+        let (event, at) = self.now;
         self.diagram.steps.push(SequenceStep { lane, record, event, at, order, ..SequenceStep::default() });
         if order != StepOrdering::Unconstrained {
             self.last_step_by_lane[lane] = Some(self.diagram.steps.len() - 1);
@@ -328,8 +190,20 @@ impl<'a> SequenceBuilder<'a> {
         self.diagram.steps.len() - 1
     }
 
+    /// Adds a gap marker if much time has passed since the last step, or a fold has ended. Every step and divider
+    /// comes through here, so a gap spans exactly the time between its neighbours.
+    fn mark_elapsed_time(&mut self, record: usize) {
+        let elapsed = self.now.1 - std::mem::replace(&mut self.last_step_time, self.now.1);
+        let mut texts = std::mem::take(&mut self.ended_folds);
+        if !texts.is_empty() || elapsed >= self.idle_threshold && !self.diagram.steps.is_empty() {
+            texts.insert(0, said!(self.formatter.lang, "+{ms} ms", ms = elapsed.as_ms().round()));
+            self.push_divider(record, Divider::Omission, texts.join(" · "));
+        }
+    }
+
     fn push_divider(&mut self, record: usize, divider: Divider, text: String) {
-        let (at, event) = (self.trace.records()[record].at(), self.trace.event_of(record));
+        self.mark_elapsed_time(record);
+        let (event, at) = self.now;
         let colour = if divider == Divider::Omission { SequenceColour::Hue(0) } else { SequenceColour::Bad };
         let (note, divider) = (Some(ColouredText { text, colour }), Some(divider));
         self.diagram.steps.push(SequenceStep { record, event, at, note, divider, ..SequenceStep::default() });
@@ -370,15 +244,16 @@ impl<'a> SequenceBuilder<'a> {
     /// Returns the step for a record in a lane, creating it if necessary. A completed disk write or a node's
     /// message to itself extends the previous step.
     pub(super) fn find_or_push_step(&mut self, lane: usize, record: usize) -> usize {
-        let event = self.trace.event_of(record);
+        let event = self.now.0;
         if let Some(step) = self.find_step(lane, event) {
             return step;
         }
-        let cause = &self.trace.event(event)[0];
-        if cause.kind != RecordKind::Written && (cause.kind != RecordKind::Arrive || cause.peer != cause.node)
-        {
+        let is_local = |cause: &&Record| {
+            cause.kind == RecordKind::Written || cause.kind == RecordKind::Arrive && cause.peer == cause.node
+        };
+        let Some(cause) = self.trace.event(event).first().filter(is_local) else {
             return self.push_step(lane, record, StepOrdering::Global);
-        }
+        };
         let is_continued = |last: &usize| {
             let step = &self.diagram.steps[*last];
             step.mark.is_none()

@@ -137,6 +137,35 @@ impl<'a> SequenceFormatter<'a> {
         })
     }
 
+    /// Formats a round's first request as the paper does, such as `RequestVote(last_index=3, last_term=1)`. It leaves
+    /// out what `title` already says.
+    pub(super) fn request_signature(&self, round: &Round, title: &str) -> Option<String> {
+        let (kind, request) = (round.kind?, round.request?);
+        let message = self.formatter.spec.messages.get(usize::from(request.code))?;
+        // The first field is the epoch, which some requests leave blank.
+        let is_blank = message.args.first().is_some_and(|(name, _)| !kind.identifying_args.contains(name));
+        let args =
+            message.args.iter().zip(request.args).skip(usize::from(is_blank)).filter(|((name, own), _)| {
+                // The other fields of an all-to-all round differ from sender to sender.
+                !kind.heading.en.contains(&format!("{{{name}}}"))
+                    && kind.log_args.is_none_or(|log| log.entry_count_arg != *name)
+                    && (!kind.is_all_to_all || *own != ArgKind::Value && kind.identifying_args.contains(name))
+            });
+        let fields = Vec::from_iter(args.map(|((name, kind), word)| {
+            format!(
+                "{}={}",
+                self.formatter.names.apply(name),
+                self.formatter.format_arg(Arg::Packed(*kind, word))
+            )
+        }));
+        match fields.is_empty() {
+            true => Some(message.name.to_owned()).filter(|name| {
+                !title.replace(['-', ' '], "").to_lowercase().starts_with(&name.to_lowercase())
+            }),
+            false => Some(format!("{}({})", message.name, fields.join(", "))),
+        }
+    }
+
     /// Labels a message that announces the entry which its sender has just committed, if it has only the entry's number.
     fn announcement_label(&self, message: &RoundMessage) -> Option<String> {
         let (trace, word) = (
@@ -236,9 +265,28 @@ impl<'a> SequenceFormatter<'a> {
                 .map(|(node, ..)| tally.count.weight_of(*node))
                 .sum::<u32>()
         };
+        let (nil, dropped) = (tally.count.nil_votes, tally.count.dropped_voters);
         match tally.result {
+            RoundResult::Won if !dropped.is_empty() => {
+                let nodes = self.formatter.format_nodes(dropped);
+                said!(lang, "waits for {all}, drops {nodes} ✓", all = total as usize + dropped.len(), nodes)
+            }
+            _ if nil > 0 && tally.result != RoundResult::Won && (nil >= needed || nil >= votes) => {
+                said!(lang, "{nil} of {total} vote nil", nil, total)
+            }
             RoundResult::Won if round.has_broadcast_votes() => {
-                said!(lang, "{needed} of {total} each ✓", needed, total)
+                let won = round.tallies.iter().filter(|own| own.result == RoundResult::Won);
+                let nodes: NodeSet = won.map(|own| own.node).collect();
+                match round.requesters.minus(nodes).is_empty() {
+                    true => said!(lang, "{needed} of {total} each ✓", needed, total),
+                    false => said!(
+                        lang,
+                        "{needed} of {total} at {nodes} ✓",
+                        needed,
+                        total,
+                        nodes = self.formatter.format_nodes(nodes)
+                    ),
+                }
             }
             RoundResult::Refused | RoundResult::Abandoned if late() > 0 => {
                 said!(
@@ -287,6 +335,8 @@ impl<'a> SequenceFormatter<'a> {
                 needed
             )
         }));
+        let nil = round.tally().map(|tally| tally.count.nil_votes).filter(|nil| *nil > 0);
+        sentences.extend(nil.map(|nil| said!(lang, "Votes for nil: {nil}.", nil)));
         let (undelivered, answers): (Vec<_>, Vec<_>) = self
             .rounds
             .voter_responses(round, words.run)

@@ -36,7 +36,7 @@ test("the sandbox tells its round with a caption and halos, and has no bands", a
     await expect(page.locator(".pic-field")).not.toContainText(/in both|earlier/);
   };
   await page.goto(RUNNING);
-  await expectRound("“e” is committed: a quorum has stored it (3 of 5 nodes).", 3);
+  await expectRound("“e” was committed: a quorum stored it (3 of 5 nodes).", 3);
   await node(page, "S2").click();
   await button(page, "Crash").click();
   await expectRound("No leader", 0);

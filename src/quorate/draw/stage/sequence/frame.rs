@@ -14,7 +14,7 @@ pub(super) const MARKER_RADIUS: f64 = 9.0;
 pub(super) const LINE_HEIGHT: f64 = 13.0;
 pub(super) const TEXT_LANE_OFFSET: f64 = 17.5;
 /// The height of a heading in a horizontal diagram (above the lanes) and in a vertical diagram (between the steps).
-pub(super) const HEADING_HEIGHTS: (f64, f64) = (38.0, 22.0);
+pub(super) const HEADING_HEIGHTS: (f64, f64) = (49.0, 22.0);
 /// The height of the row that contains the dividers' labels.
 const FOOTER_HEIGHT: f64 = 16.0;
 /// The minimum, preferred and maximum distance between lanes. The preferred distance keeps notes clear of the next

@@ -2,6 +2,7 @@
 //! and otherwise downwards. All values of a figure's control share the choice, so that the page does not jump.
 
 use super::super::{DiagramInput, SequenceExcerpt};
+use super::still::Footer;
 use super::{StillSequence, frame, notes};
 use crate::figure::Figure;
 use crate::model::Lang;
@@ -95,7 +96,8 @@ impl StillSequence {
         if let Some((_, known)) = self.heights.get().filter(|(known, _)| *known == key) {
             return known;
         }
-        let [row, column] = [false, true].map(|is_vertical| self.arrange(sight, is_vertical, None, false));
+        let [row, column] =
+            [false, true].map(|is_vertical| self.arrange(sight, is_vertical, None, Footer::TimeBar));
         let fits = !row.overflows()
             && row.diagram.notes.len() as f64 * notes::BOX_WIDTH_RANGE.0 <= row.geometry.viewport_end;
         let heights = (frame::height_min(&row.diagram), row.geometry.breadth);

@@ -9,7 +9,7 @@ use super::frame::{
     TEXT_LANE_OFFSET, regular_text_width,
 };
 use super::marks::{self, VOTES_BAR_WIDTH};
-use crate::view::scene::geometry::{Rect, estimate_text_width};
+use crate::view::scene::geometry::{FONT_SIZE_MIN, Rect, estimate_text_width};
 use crate::view::sequence::{
     ArrowStyle, Diagram, Divider, LaneMark, MarkKind, RoundHeading, SequenceArrow, SequenceStep,
     StepOrdering, StoryNote,
@@ -22,6 +22,8 @@ const VERTICAL_ARROW_LENGTH: f64 = 32.0;
 /// The length along the time axis of a phase in which every node sends to every other, in a vertical diagram.
 const ALL_TO_ALL_LENGTH: f64 = 64.0;
 const CLIENT_ARROW_LENGTH: f64 = 16.0;
+/// The least distance between two steps on a lane, so that their order can be seen.
+const STEP_SPACING: f64 = 7.0;
 /// The empty space after the last step.
 pub(super) const END_MARGIN: f64 = 8.0;
 /// The resolution of the skyline, which tracks the space that is already occupied, and the minimum distance between
@@ -111,7 +113,7 @@ impl SequenceLayout {
         let is_later = |area: &Rect| area.left() > at - 0.1;
         let earlier = self.steps.iter_mut().flat_map(StepLayout::areas_mut).filter(|area| !is_later(area));
         let top = earlier.map(|area| area.right() + 1.0).fold(at, f64::max);
-        let bottom = top + HEADING_HEIGHTS.1 + 3.0;
+        let bottom = top + vertical_heading_height(&diagram.headings[heading]) + 3.0;
         let by = bottom - at;
         for (index, place) in self.steps.iter_mut().enumerate() {
             let stays = |area: Option<Rect>, point: f64| area.map_or(point <= at, |area| !is_later(&area));
@@ -128,22 +130,6 @@ impl SequenceLayout {
             place.heading_start +=
                 if place.heading_start > at || place.heading_start == at && index > own { by } else { 0.0 };
         }
-        // The other requesters in an all-to-all round also send below its heading.
-        for arrow in
-            diagram.arrows.iter().filter(|arrow| arrow.heading == Some(heading) && arrow.from_step >= own)
-        {
-            let ends = diagram
-                .arrows
-                .iter()
-                .filter(|other| other.from_step == arrow.from_step)
-                .filter_map(|other| other.to_step);
-            let is_free =
-                ends.map(|to| self.steps[to].arrival).all(|end| end > bottom + VERTICAL_ARROW_LENGTH / 2.0);
-            let place = &mut self.steps[arrow.from_step];
-            if is_free && place.own_vote_marker.is_none() {
-                place.departure = place.departure.max(bottom + 3.0);
-            }
-        }
         let place = &mut self.steps[own];
         (place.heading_start, place.heading) =
             (top + 2.0, Some(Rect::from_corners((top, 2.0), (bottom, geometry.breadth - 2.0))));
@@ -158,7 +144,13 @@ pub(super) fn heading_width(heading: &RoundHeading) -> f64 {
     } else {
         regular_text_width(&heading.summary, SMALL_FONT_SIZE)
     };
-    estimate_text_width(&heading.title, LARGE_FONT_SIZE - 0.5).max(summary) + 10.0
+    let request = regular_text_width(&heading.request, FONT_SIZE_MIN);
+    estimate_text_width(&heading.title, LARGE_FONT_SIZE - 0.5).max(summary).max(request) + 10.0
+}
+
+/// The height of a heading across the lanes.
+pub(super) fn vertical_heading_height(heading: &RoundHeading) -> f64 {
+    HEADING_HEIGHTS.1 + if heading.request.is_empty() { 0.0 } else { LINE_HEIGHT }
 }
 
 struct StepPlacer<'a> {
@@ -169,8 +161,10 @@ struct StepPlacer<'a> {
     skyline: Vec<f64>,
     /// For each round, the first step at which one of its messages ends.
     first_arrivals: Vec<usize>,
-    /// For each lane, the position at which its last step ends and whether that step has a marker or dot.
-    lane_ends: Vec<(f64, bool)>,
+    /// For each step, the round of the messages that it sends.
+    sent_rounds: Vec<Option<usize>>,
+    /// For each lane, the position at which its last step ends.
+    lane_ends: Vec<f64>,
     /// The earliest position along the time axis at which the next diagram step may be placed, and the furthest
     /// position of any step so far.
     position_min: f64,
@@ -183,14 +177,17 @@ impl<'a> StepPlacer<'a> {
         for (round, step) in diagram.arrows.iter().filter_map(|arrow| arrow.heading.zip(arrow.to_step)) {
             first_arrivals[round] = first_arrivals[round].min(step);
         }
+        let mut sent_rounds = vec![None; diagram.steps.len()];
+        diagram.arrows.iter().for_each(|arrow| sent_rounds[arrow.from_step] = arrow.heading);
         Self {
             diagram,
+            sent_rounds,
             first_arrivals,
             geometry,
             arrow_length,
             placed_steps: Vec::new(),
             skyline: vec![start - LABEL_GAP + 1.0; (geometry.breadth / SKYLINE_CELL_SIZE) as usize + 1],
-            lane_ends: vec![(start, false); diagram.lanes.len()],
+            lane_ends: vec![start; diagram.lanes.len()],
             position_min: start + 12.0,
             furthest_step_position: start,
         }
@@ -307,16 +304,11 @@ impl<'a> StepPlacer<'a> {
             (None, true) => self.lay_out_vertical(step),
             (None, false) => self.lay_out_horizontal(step),
         };
-        let (last, is_marked) = self.lane_ends[step.lane];
+        let last = self.lane_ends[step.lane] + STEP_SPACING;
         let before = place
             .marker
             .or(place.own_vote_marker.filter(|_| place.departure == 0.0))
             .map_or(0.0, |mark| -mark.left());
-        let spacing = if is_marked || step.order == StepOrdering::Global && last > self.position_min {
-            7.0
-        } else {
-            0.0
-        };
         let is_later = self
             .placed_steps
             .len()
@@ -329,8 +321,8 @@ impl<'a> StepPlacer<'a> {
             0.0
         };
         let own = match step.order {
-            StepOrdering::Global => (self.furthest_step_position + pause).max(last + before + spacing),
-            StepOrdering::WithinLane => last + before + spacing,
+            StepOrdering::Global => (self.furthest_step_position + pause).max(last + before),
+            StepOrdering::WithinLane => last + before,
             StepOrdering::Unconstrained => 0.0,
         };
         let causes =
@@ -353,6 +345,13 @@ impl<'a> StepPlacer<'a> {
                 true => place.shift(if by > 0.0 { by + place.heading_start - place.arrival } else { 0.0 }),
                 false => place.delay_sending(by),
             }
+        }
+        // The other requesters in an all-to-all round also send below its heading.
+        let round = self.sent_rounds[self.placed_steps.len()].map(|own| &self.diagram.headings[own]);
+        if let Some(round) = round.filter(|round| round.is_all_to_all && self.geometry.is_vertical)
+            && let Some(opening) = self.placed_steps.get(round.step_range.0)
+        {
+            place.delay_sending((opening.departure - place.departure).max(0.0));
         }
         // A label delays only its own outgoing message, not the incoming ones.
         let label = place.label.take_if(|_| !self.geometry.is_vertical);
@@ -561,10 +560,7 @@ impl<'a> StepPlacer<'a> {
             self.position_min = place.arrival;
         }
         if step.order != StepOrdering::Unconstrained {
-            let is_marked = step.mark.is_some()
-                || step.own_vote.is_some()
-                || step.has_outgoing_arrow && step.incoming_arrows.is_empty();
-            self.lane_ends[step.lane] = (on_lane, is_marked || !step.clock.is_empty());
+            self.lane_ends[step.lane] = on_lane;
         }
     }
 }

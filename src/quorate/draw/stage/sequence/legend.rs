@@ -4,8 +4,8 @@ use super::super::primitives::text;
 use super::super::{DiagramInput, TapTarget};
 use super::frame::regular_text_width;
 use super::marks;
-use crate::draw::Shape;
 use crate::draw::caption::wrap_lines;
+use crate::draw::{Shape, TimeDrawing};
 use crate::model::{Lang, Time, said};
 use crate::view::scene::geometry::{FONT_SIZE_MIN, Point, Rect, ellipsize};
 use crate::view::sequence::{ColouredText, Diagram, LaneMark, MarkKind, SequenceColour, split_names};
@@ -20,15 +20,18 @@ pub(super) struct SequenceLegend {
     /// Each item's position (the middle of its left edge), optional marker and text.
     items: Vec<(Point, Option<MarkKind>, String)>,
     has_hint: bool,
+    /// The time bar below the items, if the diagram shows a single write.
+    pub time_bar: Option<TimeDrawing>,
 }
 
-/// Explains the dashed arrows and the thick lanes that a diagram has.
+/// Explains the bold and dashed arrows and the thick lanes that a diagram has.
 pub(super) fn explain_lines(diagram: &Diagram, lang: Lang) -> impl Iterator<Item = String> {
     let flying =
         diagram.arrows.iter().any(|arrow| arrow.to_step.is_none()).then(|| said!(lang, "Dashed: in flight."));
     let leading =
         diagram.bands.iter().any(|band| band.hue.is_some()).then(|| said!(lang, "Thick lane: leader."));
-    flying.into_iter().chain(leading)
+    let critical = diagram.arrows.iter().any(|arrow| arrow.is_critical && arrow.send_record.is_some());
+    critical.then(|| said!(lang, "Bold arrows: critical path.")).into_iter().chain(flying).chain(leading)
 }
 
 /// Says that the messages before `since`, or else before a diagram's first step, are not shown.
@@ -98,14 +101,18 @@ impl SequenceLegend {
             x += wide + 12.0;
             ((x - wide - 12.0, y), kind, words)
         };
-        Self { items: items.into_iter().map(place).collect(), has_hint }
+        Self { items: items.into_iter().map(place).collect(), has_hint, time_bar: None }
     }
 
     pub(super) fn height(&self) -> f64 {
+        self.items_height() + self.time_bar.as_ref().map_or(0.0, |bar| bar.height)
+    }
+
+    fn items_height(&self) -> f64 {
         self.items.last().map_or(0.0, |((_, y), ..)| (y + LINE_HEIGHT / 2.0 + 1.0).max(HEIGHT_MIN))
     }
 
-    pub(super) fn draw(&self) -> Shape {
+    pub(super) fn draw(&self, shows_time_bar: bool) -> Shape {
         let mut shapes = Vec::new();
         for ((x, y), kind, words) in &self.items {
             if let Some(kind) = *kind {
@@ -129,6 +136,8 @@ impl SequenceLegend {
                 words,
             ));
         }
+        let bar = self.time_bar.iter().filter(|_| shows_time_bar);
+        shapes.extend(bar.map(|bar| super::super::translated(bar.shape.clone(), (0.0, self.items_height()))));
         Shape::group("sq-key", shapes)
     }
 }

@@ -162,7 +162,7 @@ impl SequenceDrawing {
             Clocks::None if window::shows_heartbeats(sight.run) && diagram.omissions.is_empty() => {
                 said!(sight.lang, "Not to scale.")
             }
-            Clocks::None => said!(sight.lang, "Not to scale; minor messages omitted."),
+            Clocks::None => said!(sight.lang, "Bold: critical path. Not to scale; minor messages omitted."),
             Clocks::Lamport if has_clocks => said!(sight.lang, "Lamport clocks (heartbeats not counted)."),
             Clocks::Vector if has_clocks => {
                 said!(sight.lang, "Vector clocks, in lane order (heartbeats not counted).")
@@ -196,6 +196,19 @@ impl SequenceDrawing {
 
     fn has_happened(&self, step: usize) -> bool {
         self.playback_time.is_none_or(|now| self.diagram.steps[step].at <= now)
+    }
+
+    /// Returns each step's nodes (`None` for a line across all lanes), time, position along the time axis and text.
+    #[doc(hidden)]
+    pub fn steps(&self) -> impl Iterator<Item = (Option<crate::model::NodeSet>, Time, f64, Option<String>)> {
+        self.diagram.steps.iter().zip(&self.layout.steps).map(|(step, place)| {
+            (
+                step.divider.is_none().then(|| self.diagram.lanes[step.lane].nodes),
+                step.at,
+                place.arrival,
+                step.text(),
+            )
+        })
     }
 
     /// Whether time runs downwards.
@@ -243,7 +256,7 @@ impl SequenceDrawing {
     /// Draws the legend, which is as wide as the image.
     #[must_use]
     pub fn draw_legend(&self) -> Shape {
-        self.legend.draw()
+        self.legend.draw(self.diagram.steps.len().checked_sub(1).is_none_or(|last| self.has_happened(last)))
     }
 
     /// Returns the height of the legend in pixels.

@@ -6,12 +6,12 @@ use super::SequenceDrawing;
 use super::frame::{
     HEADING_HEIGHTS, LARGE_FONT_SIZE, LINE_HEIGHT, MARKER_RADIUS, SMALL_FONT_SIZE, regular_text_width,
 };
-use super::layout::{StepLayout, heading_width};
+use super::layout::{StepLayout, heading_width, vertical_heading_height};
 use super::marks::{self, VOTES_BAR_WIDTH, colour_class};
 use crate::draw::Shape;
 use crate::model::said;
 use crate::view::scene::geometry::{
-    FONT_SIZE_MIN, Point, Rect, direction, distance, estimate_text_width, lerp_point,
+    FONT_SIZE_MIN, Point, Rect, direction, distance, estimate_text_width, lerp_point, shorten_name,
 };
 use crate::view::sequence::{
     ArrowStyle, ColouredText, Divider, MarkKind, RoundHeading, SequenceArrow, SequenceStep,
@@ -125,11 +125,12 @@ impl SequenceDrawing {
                 note = note.text.as_str()
             )
         });
+        let bar = self.legend.time_bar.iter().map(|bar| bar.description.clone());
         Drawing {
             zoom: self.zoom,
             under: layers.map(tiled).into(),
             things: if sight.is_figure { Vec::new() } else { self.interactive_items(sight, &visible) },
-            spoken: rounds.map(|heading| heading.accessible_text.clone()).chain(notes).collect(),
+            spoken: rounds.map(|heading| heading.accessible_text.clone()).chain(notes).chain(bar).collect(),
             ..Drawing::default()
         }
     }
@@ -182,8 +183,12 @@ impl SequenceDrawing {
         let (headings, places) = (&self.diagram.headings, &self.layout.steps);
         let (heading, last) = (&headings[index], &places[headings[index].step_range.1]);
         let start = places[heading.step_range.0].heading_start;
-        let least =
-            start + if self.geometry.is_vertical { HEADING_HEIGHTS.1 } else { heading_width(heading) - 2.0 };
+        let least = start
+            + if self.geometry.is_vertical {
+                vertical_heading_height(heading)
+            } else {
+                heading_width(heading) - 2.0
+            };
         let end = last.marker.map_or(last.arrival + 8.0, |mark| mark.right() + 5.0).max(least);
         // Boxes on the same side do not overlap.
         let is_next = |other: &&RoundHeading| {
@@ -225,12 +230,24 @@ impl SequenceDrawing {
         };
         let (left, mut shapes) = (area.left() + 6.0, Vec::new());
         let (title, room, second) = if self.geometry.is_vertical {
-            let area = Rect { y: area.y + 1.0, h: HEADING_HEIGHTS.1 - 1.0, ..area };
+            let area = Rect { y: area.y + 1.0, h: vertical_heading_height(heading) - 1.0, ..area };
+            let y = area.top() + (HEADING_HEIGHTS.1 - 1.0) / 2.0;
             shapes.push(rect("sq-title", &area, 6.0));
-            ((left, area.y), area.w - summary - 19.0, (area.right() - summary - 6.0, area.y))
+            ((left, y), area.w - summary - 19.0, (area.right() - summary - 6.0, y))
         } else {
-            ((left, area.top() + 11.0), f64::MAX, (left, area.top() + 27.0))
+            let y = area.top() + if heading.request.is_empty() { 27.0 } else { 39.0 };
+            ((left, area.top() + 11.0), f64::MAX, (left, y))
         };
+        if !heading.request.is_empty() {
+            let room = if self.geometry.is_vertical { area.w } else { f64::MAX };
+            shapes.push(fitted_text(
+                "start dim",
+                (left, title.1 + 14.0),
+                FONT_SIZE_MIN,
+                room,
+                &heading.request,
+            ));
+        }
         shapes.push(fitted_text("start bold hued", title, LARGE_FONT_SIZE - 0.5, room, &heading.title));
         if self.has_happened(heading.step_range.1)
             && self.playback_time.is_none_or(|now| heading.until <= Some(now))
@@ -287,6 +304,9 @@ impl SequenceDrawing {
         let is_staggered = geometry.is_staggered;
         for (index, lane) in lanes.iter().enumerate() {
             let across = geometry.lane_offset(index);
+            let number = lane.nodes.iter().next().map_or(index, |node| node.index()) + 1;
+            let short_name =
+                |room| shorten_name(&lane.name, number, &mut lanes.iter().map(|own| &*own.name), room);
             let class = if lane.nodes.is_empty() { "dim" } else { "bold" };
             let has_votes = !lane.votes_label.is_empty()
                 && (geometry.is_vertical || geometry.lane_spacing >= 2.0 * LINE_HEIGHT + 2.0);
@@ -301,7 +321,7 @@ impl SequenceDrawing {
                     (x, y),
                     if is_staggered { FONT_SIZE_MIN } else { LARGE_FONT_SIZE },
                     room,
-                    &lane.name,
+                    &short_name(room),
                 );
                 let votes = if regular_text_width(&lane.votes_label, FONT_SIZE_MIN) > geometry.lane_spacing {
                     lane.votes_label.trim_end_matches(|c: char| !c.is_ascii_digit())
@@ -316,7 +336,7 @@ impl SequenceDrawing {
                     (x, y),
                     LARGE_FONT_SIZE,
                     geometry.lane_start - 13.0,
-                    &lane.name,
+                    &short_name(geometry.lane_start - 13.0),
                 );
                 (name, text("dim end", (x, y + LINE_HEIGHT), FONT_SIZE_MIN, &lane.votes_label))
             };
@@ -394,10 +414,10 @@ impl SequenceDrawing {
         let style = match arrow.style {
             _ if is_chosen => "chosen",
             _ if arrow.to_step.is_none() => "flying",
-            ArrowStyle::Request | ArrowStyle::Client => "",
-            ArrowStyle::Reply => "reply",
+            ArrowStyle::Client => "client",
+            _ if arrow.is_critical => "critical",
+            ArrowStyle::Request | ArrowStyle::Reply => "",
             ArrowStyle::Faint => "faint",
-            ArrowStyle::Refusal => "refusal",
         };
         Shape::group(format!("sq-arrow {style} {}", colour_class(arrow.colour)), shapes)
     }

@@ -9,6 +9,8 @@ use super::heights::{FigureSamples, HeightsKey, StillHeights};
 use super::layout::SequenceLayout;
 use super::legend::{self, SequenceLegend};
 use super::{BUTTONS_WIDTH, SequenceDrawing, VERTICAL_WIDTH_MAX, notes};
+use crate::critical_path::{TimeBar, TimedRun};
+use crate::draw::TimeDrawing;
 use crate::draw::picture::UNZOOMED_WIDTH_PX;
 use crate::figure::Figure;
 
@@ -17,9 +19,10 @@ use crate::rounds::Rounds;
 use crate::scenario::{LocalizedText, Scenario};
 use crate::sim::{FaultKind, ManualAction, RecordFilter, RecordKind, SimulatedRun};
 
+use crate::verdict::RunSummary;
 use crate::view::scene::wording::SceneFormatter;
 use crate::view::sequence::window::{self, first_record};
-use crate::view::sequence::{Diagram, NoteAnchor, Outline, SequenceScope, has_client_nodes, lost_writes};
+use crate::view::sequence::{Diagram, NoteAnchor, Outline, SequenceScope, has_client_nodes};
 use std::cell::Cell;
 use std::ops::Range;
 use std::rc::Rc;
@@ -36,6 +39,19 @@ const NAMED_REPLY_WIDTH: f64 = 110.0;
 /// to get there. Together they determine the playback speed.
 const PLAYBACK_PACE: (Span, f64) = (Span::ms(2), 650.0);
 
+/// The number of outages, longest first, whose critical paths a long diagram keeps.
+const KEPT_OUTAGES_MAX: usize = 3;
+/// The height of the time bar below a diagram, above which its shortest parts get no row.
+const TIME_BAR_HEIGHT_MAX: f64 = 180.0;
+
+/// What a still diagram has below its legend.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Footer {
+    TimeBar,
+    Nothing,
+    ScrollButtons,
+}
+
 /// The still sequence diagram of one run.
 pub struct StillSequence {
     rounds: Rounds,
@@ -49,6 +65,8 @@ pub struct StillSequence {
     hidden_messages: String,
     notes: Vec<(NoteAnchor, LocalizedText)>,
     lost_writes: Vec<RequestId>,
+    /// The critical path of the only request in the diagram, if that is a write.
+    time_bar: Option<TimeBar>,
     /// Whether some links are slower than others.
     has_slow_links: bool,
     has_control: bool,
@@ -116,6 +134,10 @@ impl StillSequence {
             .filter(|_| since.is_none())
             .map_or(0, |staged| start_at(run, &rounds, staged.min(earliest), end));
         records.start = start.max(after_start_up);
+        let summary = (run.computed() >= run.end()).then(|| RunSummary::of(run));
+        let (requests, outages) =
+            summary.as_ref().map_or((&[][..], &[][..]), |own| (&own.requests, &own.outages));
+        let timed = summary.as_ref().and_then(|summary| TimedRun::new(scenario, run, summary));
         let mut own = Self {
             rounds,
             is_cut: (window::has_request(run, after_start_up..records.start), false),
@@ -125,7 +147,12 @@ impl StillSequence {
             outline: Outline::default(),
             hidden_messages: excerpt.hidden_messages.to_owned(),
             notes,
-            lost_writes: lost_writes(run),
+            lost_writes: requests
+                .iter()
+                .filter(|one| one.is_lost)
+                .map(|one| one.operation.command.request)
+                .collect(),
+            time_bar: None,
             has_slow_links: scenario.sites.len() > 1
                 || run.faults().iter().any(|fault| matches!(fault.kind, FaultKind::Slow { .. })),
             has_control: figure.control().is_some(),
@@ -138,6 +165,16 @@ impl StillSequence {
         if let Some(last) = own.records.clone().last() {
             let mut required = vec![trace.after(subject).saturating_sub(1).clamp(own.records.start, last)];
             required.extend(since.map(|_| own.records.start).into_iter().chain(at.map(|_| last)));
+            let times = trace.records()[own.records.start].at()..=trace.records()[last].at();
+            let mut outages = Vec::from_iter(outages.iter().filter(|outage| times.contains(&outage.until)));
+            outages.sort_by_cached_key(|outage| u64::MAX - outage.length().0);
+            for bar in
+                outages.into_iter().take(KEPT_OUTAGES_MAX).filter_map(|outage| Some(timed?.outage(outage)))
+            {
+                let ends =
+                    bar.parts.iter().filter_map(|part| trace.records_until(part.event?).checked_sub(1));
+                required.extend(ends.filter(|record| own.records.contains(record)));
+            }
             let (outline, kept) =
                 Outline::new(&diagram, &words, &own.rounds, own.records.clone(), &required, &anchors);
             let start = if since.is_some() { own.records.start } else { kept.start };
@@ -151,6 +188,16 @@ impl StillSequence {
         own.is_cut.1 = window::has_request(run, own.records.end..end);
         own.step_times = diagram.steps.iter().map(|step| step.at).collect();
         own.end_time = at.or(own.step_times.iter().copied().max()).unwrap_or(subject);
+        let times = own.step_times.first().copied().unwrap_or(Time(u64::MAX))..=own.end_time;
+        let mut drawn = requests.iter().filter(|one| {
+            one.operation.called <= *times.end() && one.ended_at().is_none_or(|end| end >= *times.start())
+        });
+        let only = drawn.next().filter(|one| {
+            let is_whole = times.contains(&one.operation.called)
+                && one.ended_at().is_some_and(|end| times.contains(&end));
+            is_whole && one.is_write() && drawn.next().is_none()
+        });
+        own.time_bar = timed.zip(only).map(|(run, write)| run.write(write));
         own
     }
 
@@ -166,7 +213,8 @@ impl StillSequence {
         else {
             return (Self::new(figure, scenario, run, run.computed(), excerpt), LocalizedText::default());
         };
-        (Self::new(figure, scenario, run, statement.at, excerpt), figure.closing_sentence(&statement, run))
+        let sentence = figure.closing_sentence(&statement, run, excerpt.since);
+        (Self::new(figure, scenario, run, statement.at, excerpt), sentence)
     }
 
     /// Returns the time at which the diagram is complete and playback stops.
@@ -194,8 +242,12 @@ impl StillSequence {
     #[must_use]
     pub fn lay_out(&self, sight: &DiagramInput) -> SequenceDrawing {
         let (is_vertical, height) = (self.heights(sight).is_vertical(sight.size.1), Some(sight.size.1));
-        let whole = self.arrange(sight, is_vertical, height, false);
-        if whole.overflows() { self.arrange(sight, is_vertical, height, true) } else { whole }
+        let footers =
+            [Footer::TimeBar, Footer::Nothing].into_iter().take(1 + usize::from(self.time_bar.is_some()));
+        let whole = footers
+            .map(|footer| self.arrange(sight, is_vertical, height, footer))
+            .find(|own| !own.overflows());
+        whole.unwrap_or_else(|| self.arrange(sight, is_vertical, height, Footer::ScrollButtons))
     }
 
     fn build_diagram(&self, words: &SceneFormatter, lanes_max: usize) -> Diagram {
@@ -223,9 +275,9 @@ impl StillSequence {
         sight: &DiagramInput,
         is_vertical: bool,
         height: Option<f64>,
-        scrolls: bool,
+        footer: Footer,
     ) -> SequenceDrawing {
-        let (run, lang) = (sight.run, sight.lang);
+        let (run, lang, scrolls) = (sight.run, sight.lang, footer == Footer::ScrollButtons);
         // The zoom depends only on the width, so that a diagram in the page is as high as its poster.
         let spare =
             if is_vertical { (sight.size.0 / VERTICAL_WIDTH_MAX).min(VERTICAL_ZOOM_MAX) } else { 1.0 };
@@ -265,13 +317,17 @@ impl StillSequence {
             ..*sight
         };
         let hint = scrolls.then(|| said!(lang, "Scroll to see the whole diagram."));
-        let legend = SequenceLegend::new(
+        let mut legend = SequenceLegend::new(
             &diagram,
             &sight,
             hint,
             sentences,
             width - if scrolls { BUTTONS_WIDTH } else { 0.0 },
         );
+        let bar = self.time_bar.clone().filter(|_| footer == Footer::TimeBar);
+        legend.time_bar = bar.map(|bar| {
+            TimeDrawing::of_bar(&words.names, Some(bar), None, (width, TIME_BAR_HEIGHT_MAX), lang)
+        });
 
         let geometry = SequenceGeometry::new(
             &diagram,
