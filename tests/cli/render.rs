@@ -508,11 +508,18 @@ fn different_nodes_never_get_the_same_shortened_name() {
         let names = serde_json::json!([1, 2, 3].map(|number| format!("payments-pg-{number}{suffix}")));
         let fields =
             format!(r#""protocol": "raft", "nodes": 3, "leader": "S1", "duration": 400, "names": {names}"#);
-        for args in ["--view sequence", "--view sequence --width 360", "--show lanes --at 100"] {
+        for args in [
+            "--view sequence",
+            "--view sequence --width 360",
+            "--show lanes --at 100",
+            "--view scene --at 100 --show stage",
+        ] {
             let mut short = texts_for("names", &fields, args);
             short.retain(|text| text.starts_with('p') && !text.contains(' '));
+            short.sort();
             short.dedup();
-            assert_eq!(short.len(), 3, "{args}: {short:?}");
+            // The Scene names each node twice, at different widths.
+            assert_eq!(short.len(), if args.contains("scene") { 6 } else { 3 }, "{args}: {short:?}");
         }
     }
 }

@@ -161,6 +161,12 @@ fn the_label_of_each_side_agrees_with_the_trace_in_random_runs() {
                 !(label.split("; ").all(|part| part.contains("no quorum")) && acknowledges),
                 "{nodes:?} acknowledges a write: {label}"
             );
+            if let Some((votes, _)) = label
+                .split_once(" of ")
+                .filter(|_| scenario.changes.is_empty() && !label.contains([':', ';']))
+            {
+                assert_eq!(votes, run.rule().weight(nodes).0.to_string(), "{nodes:?}: {label}");
+            }
             let outage = summary.outages.iter().find(|outage| {
                 (outage.start_time()..outage.until).contains(&at) && summary.shards.len() == 1
             });
@@ -199,6 +205,14 @@ fn a_side_is_labelled_by_the_rule_of_its_protocol() {
         100,
     );
     assert_eq!(vote, ["in favour: 2 of 5 votes · no quorum", "2 of 5 votes · no quorum"]);
+    let against = labels(
+        r#""protocol": "vote", "nodes": 5, "faults": [{"partition": [["S1", "S2"]], "from": 5}]"#,
+        100,
+    );
+    assert_eq!(against[1], "in favour: 1 of 5 votes · no quorum");
+    let relayed = r#""protocol": "tendermint", "nodes": 5, "faults": [{"partition": [["S5"]], "from": 0},
+        {"cut": {"from": ["S1"], "to": ["S3"]}, "from": 0}, {"cut": {"from": ["S2"], "to": ["S4"]}, "from": 0}]"#;
+    assert_eq!(labels(relayed, 500)[0], "4 of 5 votes · a quorum");
     let change = format!(
         r#""protocol": "raft", "leader": "S1", {split}, "changes": [{{"at": 300, "weights": [1, 1, 1, 3, 3]}}]"#
     );

@@ -39,9 +39,9 @@ pub struct Layout {
     /// Whether voting weights have no effect with the current settings, although the protocol declares a quorum phase.
     #[doc(hidden)]
     pub ignores_votes: bool,
-    /// Whether a side of a partition may serve writes without a quorum, because it stops waiting or uses stand-ins.
+    /// Whether the votes on a side of a partition do not decide if it serves writes, so that it gets no label.
     #[doc(hidden)]
-    pub works_without_quorum: bool,
+    pub has_plain_sides: bool,
     /// The number of voters, counted from the first, that break ties. A partition with exactly half of the primary
     /// component's votes has a quorum if it includes one of these voters.
     #[doc(hidden)]

@@ -202,7 +202,8 @@ impl Protocol for PrimaryBackup {
 
     fn layout(config: &Config) -> crate::model::picture::Layout {
         let mut layout = picture::layout();
-        (layout.ignores_votes, layout.works_without_quorum) = (!config.settings.wait, true);
+        // A primary that gets no quorum stops waiting for one.
+        (layout.ignores_votes, layout.has_plain_sides) = (!config.settings.wait, true);
         layout
     }
 

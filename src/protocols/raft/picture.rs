@@ -8,7 +8,7 @@ const MESSAGE_LABELS: &[MessageLabelTemplate] = &[
     MessageLabelTemplate::new("VoteGranted", text!("vote")),
     MessageLabelTemplate::new("AppendEntries", text!("append {log}")).with_log("prev_index", 1, "entries"),
     MessageLabelTemplate::new("Appended", text!("ack {matched}")),
-    MessageLabelTemplate::new("Rejected", text!("no match at {prev_index}")),
+    MessageLabelTemplate::new("Rejected", text!("rejected")),
     MessageLabelTemplate::new("InstallSnapshot", text!("snapshot to {last_index}")),
 ];
 

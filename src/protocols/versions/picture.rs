@@ -27,9 +27,9 @@ pub(super) fn layout(config: &Config) -> Layout {
         let own = config.preference_list(Key(key));
         own.rule.weight(own.keepers.iter().copied().collect())
     };
-    // A fallback node has the weight of the owner that it stands in for, and not its own.
-    layout.works_without_quorum = config.settings.sloppy
-        && config.preference_list(Key(0)).rule.weights().iter().any(|weight| *weight > 1);
+    // Each key has its own voters, and a fallback node has the weight of the owner that it stands in for.
+    layout.has_plain_sides =
+        config.settings.sloppy || config.preference_list(Key(0)).keepers.len() < config.node_count;
     layout.copies = (0..=u8::MAX).all(|key| votes(key) == votes(0)).then(|| votes(0));
     layout
         .group(replicas.titled(text!("replicas of x")))

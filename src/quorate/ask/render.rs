@@ -1,7 +1,7 @@
 //! Renders a run as SVG: a still image, an animation, its story or a figure.
 
 use super::{ApiError, JsonCursor, Run, parse, parse_scenario_and_time, read_lang_option, read_time_option};
-use crate::draw::{Picture, PictureContent, SequenceExcerpt, Theme};
+use crate::draw::{Picture, PictureContent, SequenceExcerpt, StillSequence, Theme};
 use crate::figure::Figure;
 use crate::history::recording;
 use crate::model::{Lang, Time};
@@ -117,7 +117,10 @@ impl RenderSelection<'_> {
         let statement =
             figure.apply_caption(figure.initial_index(), figure.describe_outcome(&scenario, &*run));
 
-        let sentence = figure.closing_sentence(&statement, &*run, self.excerpt.since);
+        let still = (figure.view() == View::Sequence)
+            .then(|| StillSequence::new(&figure, &scenario, &*run, statement.at, self.excerpt));
+        let shown = still.map_or(Time(0)..=Time(u64::MAX), |still| still.shown_times(&figure));
+        let sentence = figure.closing_sentence(&statement, &*run, shown);
         Ok(picture.draw_figure(
             &scenario,
             &mut *run,

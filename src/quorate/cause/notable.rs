@@ -2,7 +2,7 @@
 
 use super::run::RunExplainer;
 use crate::model::{NodeId, NodeSet, NoticeLevel, Span, Time};
-use crate::rounds::{Round, RoundResult};
+use crate::rounds::{Round, RoundResult, VoterResponse};
 use crate::scenario::{LocalizedText, Scenario};
 use crate::sim::{RecordFilter, SimulatedRun};
 use crate::verdict::{ImpairmentKind, RequestSummary, RunResult};
@@ -87,7 +87,12 @@ impl RunExplainer<'_> {
                 })?;
                 voters = voters.or(tally.count.granted_by);
                 last = reading.messages(round).filter_map(|one| one.end_record).fold(last, usize::max);
-                shares.push((tally.node, tally.count.votes));
+                let answers = reading.all.voter_responses(round, self.cluster).into_iter();
+                let late = answers.filter(|(_, answer, _)| *answer == VoterResponse::Late);
+                shares.push((
+                    tally.node,
+                    tally.count.votes + late.map(|(node, ..)| tally.count.weight_of(node)).sum::<u32>(),
+                ));
             }
             let (needed, votes) =
                 (first.tally()?.count.needed, shares.iter().map(|(_, votes)| votes).sum::<u32>());

@@ -87,7 +87,7 @@ impl TimeDrawing {
             let (listed, omitted): (Vec<_>, Vec<_>) = parts.iter().partition(|part| longest.contains(part));
             rows.extend(listed.into_iter().map(|part| (Some(part.kind), name(part), Some(part.length()))));
             let rest = Span(omitted.iter().map(|part| part.length().0).sum());
-            rows.extend((!omitted.is_empty()).then(|| (None, said!(lang, "shorter parts"), Some(rest))));
+            rows.extend((!omitted.is_empty()).then(|| (None, said!(lang, "other parts"), Some(rest))));
         }
         let height = top + rows.len() as f64 * ROW_HEIGHT_PX + MARGIN_PX;
         shapes.extend(

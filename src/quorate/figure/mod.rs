@@ -32,6 +32,7 @@ pub use statement::OutcomeStatement;
 use crate::model::Time;
 use crate::scenario::{LocalizedText, Parameter, Scenario, View, words};
 use crate::sim::{RecordFilter, RecordKind, SimulatedRun};
+use std::ops::RangeInclusive;
 
 /// An interactive figure for documentation, made of a scenario and an optional control with which the reader
 /// changes one of its fields.
@@ -83,34 +84,31 @@ impl Figure {
         }
     }
 
-    /// Returns whether a statement may cover events after the time at which a sequence diagram must end.
+    /// Returns whether a statement covers events after the time at which a sequence diagram must end.
     #[must_use]
     fn ends_before(&self, statement: &OutcomeStatement, run: &dyn SimulatedRun) -> bool {
         use RecordKind::{Call, Change, Fault, Return, Role};
-        let Some(at) = self.requested_time.filter(|_| self.view == View::Sequence) else { return false };
-        // A statement about an earlier time may still sum up the downtime that later faults cause.
-        let kinds: &[_] =
-            if at < statement.at { &[Call, Return, Fault, Change, Role] } else { &[Fault, Change] };
-        let (trace, filter) = (run.trace(), RecordFilter::of(kinds));
-        trace.first(trace.after(at)..trace.records().len(), &filter, &mut |_, _| true).is_some()
-            || at < statement.at && run.violations().iter().any(|violation| violation.at > at)
+        let (trace, filter) = (run.trace(), RecordFilter::of(&[Call, Return, Fault, Change, Role]));
+        self.requested_time.filter(|at| self.view == View::Sequence && *at < statement.at).is_some_and(|at| {
+            trace.first(trace.after(at)..trace.records().len(), &filter, &mut |_, _| true).is_some()
+                || run.violations().iter().any(|violation| violation.at > at)
+        })
     }
 
-    /// Returns the sentence below a still picture that begins at `since`. It is empty if it may be about events that
-    /// the picture does not show. A figure with a control is about the outcome, and labels such a sentence instead.
+    /// Returns the sentence below a still picture of the times `shown`. It is empty if it may be about other times.
+    /// A figure with a control or captions is about the outcome, and labels such a sentence instead.
     pub(crate) fn closing_sentence(
         &self,
         statement: &OutcomeStatement,
         run: &dyn SimulatedRun,
-        since: Option<Time>,
+        shown: RangeInclusive<Time>,
     ) -> LocalizedText {
-        let begins_after = since.filter(|_| self.view == View::Sequence).is_some_and(|since| {
-            statement.at < since
-                || run.trace().of_kind(RecordKind::Return).next().is_some_and(|(_, reply)| reply.at() < since)
-        });
-        match statement.sentence.clone() {
-            sentence if !begins_after && !self.ends_before(statement, run) => sentence,
-            sentence if self.control.is_some() && !sentence.en.is_empty() => {
+        let is_shown = statement.at >= *shown.start()
+            && statement::summed_up_times(run).iter().all(|at| shown.contains(at));
+        let is_about_outcome = self.control.is_some() || !self.base_scenario.captions.is_empty();
+        match (statement.sentence.clone(), self.ends_before(statement, run)) {
+            (sentence, false) if is_shown || is_about_outcome => sentence,
+            (sentence, _) if is_about_outcome && !sentence.en.is_empty() => {
                 words!("Outcome of the whole run: {sentence}", sentence)
             }
             _ => LocalizedText::default(),

@@ -73,6 +73,26 @@ impl OutcomeStatement {
     }
 }
 
+/// Returns the times of the events that a statement may count: the failures of safety or, if there are none, the
+/// outages and the requests that fail.
+pub(super) fn summed_up_times(run: &dyn SimulatedRun) -> Vec<Time> {
+    let summary = RunSummary::of(run);
+    let wrong = summary
+        .requests
+        .iter()
+        .filter(|one| one.is_lost || one.is_stale)
+        .filter_map(RequestSummary::ended_at);
+    let mut times = Vec::from_iter(wrong.chain(run.violations().first().map(|first| first.at)));
+    if times.is_empty() {
+        for outage in summary.outages.iter().filter(|outage| !outage.is_placeholder()) {
+            times.extend([outage.start_time()].into_iter().chain(outage.end_event.map(|_| outage.until)));
+        }
+        let failed = summary.requests.iter().filter(|one| one.is_rejected_or_timed_out());
+        times.extend(failed.filter_map(|one| one.first_timeout_at.or(one.ended_at())));
+    }
+    times
+}
+
 /// Builds the statement for a run. Each method describes one kind of outcome as a clause, or returns `None` if it
 /// does not apply.
 struct StatementBuilder<'a> {
@@ -397,7 +417,11 @@ impl StatementBuilder<'_> {
                 tone: GOOD_TONE_CLASS,
             });
         }
-        let sentence = describe_fact(&RunFact::Result(Some(result.clone())));
+        let sentence = match (result, self.summary.requests.len()) {
+            (RunResult::Committed, 1) => words!("the transaction commits"),
+            (RunResult::Aborted, 1) => words!("the transaction aborts"),
+            _ => describe_fact(&RunFact::Result(Some(result.clone()))),
+        };
         let (tone, at) = match result {
             RunResult::Chosen(_) => (GOOD_TONE_CLASS, self.last_arrival_time().max(*at)),
             RunResult::Committed | RunResult::LockHolders(_) => (GOOD_TONE_CLASS, *at),
@@ -408,7 +432,7 @@ impl StatementBuilder<'_> {
         let label = if let RunResult::Chosen(value) = result {
             LocalizedText::each(|lang| wording::values(&[*value], 1, lang))
         } else {
-            sentence.clone()
+            describe_fact(&RunFact::Result(Some(result.clone())))
         };
         Some(OutcomeStatement { label, sentence, at, tone })
     }
@@ -474,15 +498,10 @@ impl StatementBuilder<'_> {
             RequestStatus::Succeeded => {
                 (GOOD_TONE_CLASS, words!("acknowledged"), words!("{write} is acknowledged", write))
             }
-            RequestStatus::SucceededAfterRetry if only.operation.tries == 1 => (
+            RequestStatus::SucceededAfterRetry => (
                 PLAIN_TONE_CLASS,
                 words!("late reply"),
                 words!("{write} is acknowledged only after the client has timed out", write),
-            ),
-            RequestStatus::SucceededAfterRetry => (
-                PLAIN_TONE_CLASS,
-                words!("retried"),
-                words!("{write} times out, and succeeds when the client retries it", write),
             ),
             RequestStatus::Refused => {
                 (WARN_TONE_CLASS, words!("rejected"), words!("{write} is rejected", write))

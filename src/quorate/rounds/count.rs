@@ -271,9 +271,13 @@ impl<'a> RoundReader<'a> {
                         }
                         Some(_) | None => 0,
                     };
-                    let before =
-                        self.write_path(node, false).participants.minus(self.run.plan().topology.arbiters);
-                    let dropped_voters = before.minus(all).minus(granted_by);
+                    let began = self.trace.event_of(self.found_rounds.rounds[round].start_record);
+                    let mut earlier = self.run.write_paths()[..self.write_paths_read].iter();
+                    let before = earlier
+                        .rfind(|own| own.node == node && own.event <= began)
+                        .map_or(all, |own| own.path.participants);
+                    let dropped_voters =
+                        before.minus(self.run.plan().topology.arbiters).minus(all).minus(granted_by);
                     VoteCount {
                         dropped_voters,
                         ..VoteCount::unweighted(granted_by, all, minimum.max(all.len() as u32))

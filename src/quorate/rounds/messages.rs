@@ -45,6 +45,7 @@ impl RoundReader<'_> {
             round: None,
             request,
             is_counted: false,
+            is_critical: false,
         };
         self.message_by_send_record.insert(send_record, self.found_rounds.messages.len());
         self.found_rounds.messages.push(message);

@@ -18,6 +18,7 @@
 //! | the votes that an asker has and needs | `count` |
 //! | the votes that Byzantine protocols sign and relay | `signatures` |
 //! | what became of each voter's answer | `answers` |
+//! | the messages on critical paths | `paths` |
 //! | how a tally agrees with its answers | `invariant` |
 
 mod answers;
@@ -25,6 +26,7 @@ mod count;
 mod declarations;
 mod invariant;
 mod messages;
+mod paths;
 mod reader;
 mod signatures;
 mod tallies;
@@ -145,6 +147,8 @@ pub struct RoundMessage {
     pub request: Option<usize>,
     /// Whether its receiver counted it as a vote.
     pub is_counted: bool,
+    /// Whether it is on a critical path. This is only set for sequence diagrams.
+    pub(crate) is_critical: bool,
 }
 
 /// The role of a message in a round.

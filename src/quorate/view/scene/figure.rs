@@ -142,7 +142,7 @@ fn simplify_nodes(words: &SceneFormatter, frame: &Frame, scene: &mut Scene) {
 /// running nodes have too few votes. These labels replace the quorums of individual decisions, unless two of those
 /// are disjoint.
 fn add_vote_counts(words: &SceneFormatter, frame: &Frame, scene: &mut Scene) {
-    if is_quorum_rule_unused(words, frame) {
+    if is_quorum_rule_unused(words, frame) || words.layout.has_plain_sides {
         return scene.partition_sides.iter_mut().for_each(|side| side.quorum_status = None);
     }
     let up: NodeSet =

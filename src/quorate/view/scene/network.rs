@@ -74,13 +74,14 @@ fn side_quorum_status(words: &SceneFormatter, frame: &Frame, side: NodeSet) -> O
     // In a weighted vote, only the supporters count.
     let path = words.run.write_paths().first().map(|change| change.path).filter(|path| path.may_vote_no);
     let running: NodeSet = side.iter().filter(|node| is_up(*node)).collect();
-    let supporters = path.map_or(running, |path| running.and(path.voters));
+    let supporters = path.map_or(running, |path| running.minus(path.required_replicas.0));
     let reached = |node: NodeId| {
         let linked = supporters.minus(frame.nodes[node.index()].unreachable).iter();
         linked.filter(|other| !frame.nodes[other.index()].unreachable.contains(node)).collect::<NodeSet>()
     };
     let one = |rule: &Rule| {
-        let sets = running.iter().map(reached);
+        // Byzantine protocols relay votes, so they need no direct links.
+        let sets = running.iter().map(reached).chain(words.spec.byzantine.map(|_| supporters));
         let up = sets.max_by_key(|set| (rule.is_quorum(0, *set), rule.weight(*set))).unwrap_or_default();
         let enough: Vec<usize> = (0..rule.phases()).filter(|phase| rule.is_quorum(*phase, up)).collect();
         let verdict = match enough.as_slice() {
@@ -112,7 +113,7 @@ fn side_quorum_status(words: &SceneFormatter, frame: &Frame, side: NodeSet) -> O
         };
         (text, enough.len() == rule.phases())
     };
-    let has_quorums = !(words.layout.is_unanimous || words.layout.works_without_quorum)
+    let has_quorums = !(words.layout.is_unanimous || words.layout.has_plain_sides)
         && weights_matter(words.spec, words.layout);
     let own = quorum_rules_of(words, frame, side).into_iter().filter(|_| has_quorums);
     own.map(one)

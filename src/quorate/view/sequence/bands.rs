@@ -142,6 +142,14 @@ impl SequenceBuilder<'_> {
         }
     }
 
+    /// Returns the first step of the current event in a lane. A new role is recorded last, but holds from there.
+    fn first_step_of_event(&self, lane: usize) -> Option<usize> {
+        let steps =
+            self.diagram.steps.iter().enumerate().rev().take_while(|(_, step)| step.event == self.now.0);
+        let first = steps.filter(|(_, step)| step.lane == lane && step.divider.is_none()).last();
+        first.map(|(index, _)| index).or(self.find_step(lane, self.now.0))
+    }
+
     pub(super) fn on_role_change(
         &mut self,
         place: usize,
@@ -161,7 +169,7 @@ impl SequenceBuilder<'_> {
         };
         let hue = self.hues.request_hue(node, epoch);
         if is_notable && !self.is_folded(place) {
-            let step = self.find_or_push_step(lane, place);
+            let step = self.first_step_of_event(lane).unwrap_or_else(|| self.find_or_push_step(lane, place));
             let (role, own) =
                 (self.formatter.names.apply(word.name.get(self.formatter.lang)), &self.diagram.steps[step]);
             // The name of the role alone reads as an event only at the end of the round that wins it.
@@ -176,7 +184,7 @@ impl SequenceBuilder<'_> {
             .any(|band| band.lane == lane && band.hue == Some(hue) && band.until.is_none());
         if !leads || !is_leading {
             // A change that has no step of its own takes effect at the next step.
-            let step = self.find_step(lane, self.now.0).unwrap_or(self.diagram.steps.len());
+            let step = self.first_step_of_event(lane).unwrap_or(self.diagram.steps.len());
             self.end_band(lane, true, step);
             self.diagram.bands.extend((leads && word.is_stable_leader()).then_some(NodeStateBand {
                 lane,

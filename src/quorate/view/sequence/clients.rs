@@ -96,6 +96,10 @@ impl SequenceBuilder<'_> {
         if let RecordDetail::Call { command, attempt } = detail {
             let Some(client) = self.lanes.client_lane(command.request.client) else { return };
             let step = self.push_step(client, place, StepOrdering::Global);
+            if let Some(redirect) = self.reply_steps.remove(&place) {
+                let arrow = self.add_client_arrow(redirect, client);
+                self.connect_arrow(arrow, step);
+            }
             let previous =
                 self.request_arrows.keys().next_back().map(|call| self.trace.records()[*call].detail());
             let mut request = self.formatter.request_label(command.op);
@@ -135,9 +139,10 @@ impl SequenceBuilder<'_> {
     /// Finds or adds the step at which a node sends the reply that ends in the record `end`.
     pub(super) fn on_reply_sent(&mut self, place: usize, end: usize) {
         let record = &self.trace.records()[end];
+        let sender = self.trace.link(self.trace.event_of(end)).map_or(record.node, |link| link.node);
         let has_client = client_of(record).and_then(|client| self.lanes.client_lane(client)).is_some();
         if let Some(lane) =
-            self.lanes.node_lane(record.node).filter(|_| has_client || self.formatter.layout.chosen.is_none())
+            self.lanes.node_lane(sender).filter(|_| has_client || self.formatter.layout.chosen.is_none())
         {
             let step = self.find_or_push_step(lane, place);
             self.reply_steps.insert(end, step);

@@ -16,10 +16,12 @@ const FOLDED_ROUNDS_MIN: usize = 3;
 /// Rounds that exchange numbers repeat each other once these differ by less than this many thousandths.
 const NUMBER_RESOLUTION: u32 = 50;
 
-/// A collapsed range of the trace and the text that replaces it.
+/// A collapsed range of the trace.
 pub(super) struct FoldedRange {
     pub records: Range<usize>,
-    pub text: String,
+    /// What the range repeats, or else the number of messages that an outline cuts from it.
+    pub repeats: Option<String>,
+    pub messages: usize,
 }
 
 /// The key by which diagram items are compared to detect repetitions.
@@ -65,12 +67,7 @@ pub(super) fn fold_repetitions(
             let of_clients =
                 run.trace().select(records.clone(), &[RecordKind::Call, RecordKind::Return], &[]);
             let messages = all.messages.iter().filter(is_cut).count() + of_clients.len();
-            let text = if messages > 0 {
-                said!(lang, "{messages} messages omitted", messages)
-            } else {
-                String::new()
-            };
-            folds.push(FoldedRange { records, text });
+            folds.push(FoldedRange { records, repeats: None, messages });
         }
     }
     let is_folded = |record: usize| folds.iter().any(|fold| fold.records.contains(&record));
@@ -188,5 +185,5 @@ fn collapse_middle_repetitions(
     } else {
         return None;
     };
-    Some(FoldedRange { records, text })
+    Some(FoldedRange { records, repeats: Some(text), messages: 0 })
 }

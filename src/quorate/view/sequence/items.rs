@@ -1,10 +1,10 @@
-//! Lists the items that a diagram draws, in the order of the trace, and finds the messages on its critical paths.
+//! Lists the items that a diagram draws, in the order of the trace.
 
 use super::selection::RETRIES;
 use super::steps::SequenceBuilder;
 use crate::model::NodeId;
-use crate::rounds::{MessageRole, RoundResult};
-use crate::sim::{InputKind, Link, RecordDetail, RecordFilter, RecordKind};
+use crate::rounds::MessageRole;
+use crate::sim::{InputKind, RecordFilter, RecordKind};
 use std::collections::BTreeMap;
 
 /// An item to add to the diagram. Items for the same record are drawn in the order of these variants.
@@ -24,7 +24,7 @@ pub(super) enum SequenceItem {
     MessageSent(usize),
     /// A violation, by its index.
     Violation(usize),
-    /// A node sends the reply that a client gets, or loses, in the record with this index.
+    /// A node sends the reply that a client gets, loses or follows in the record with this index.
     ReplySent(usize),
     /// An author's note, by index.
     Note(usize),
@@ -107,10 +107,7 @@ impl SequenceBuilder<'_> {
                 } else if record.kind == Call && self.is_recorded_request(record) {
                     all.push((place, 5, SequenceItem::RequestArrival(place)));
                 }
-                let link = self
-                    .trace
-                    .link(self.trace.event_of(place))
-                    .filter(|_| is_of_client && record.kind != Call);
+                let link = self.trace.link(self.trace.event_of(place)).filter(|_| is_of_client);
                 if let Some(link) = link.filter(|link| link.input == InputKind::Reply) {
                     let [first, next] =
                         [link.cause - 1, link.cause].map(|event| self.trace.records_until(event));
@@ -192,39 +189,5 @@ impl SequenceBuilder<'_> {
             arrivals.extend(call.map(|call| (call, link.event as usize)));
         }
         arrivals
-    }
-
-    /// Returns a flag for each message, which is set if a reply to a client, a new leader or a won round waited for it.
-    /// The path of a reply goes back to its request, as in the time bar. Any other path ends at a timer.
-    pub(super) fn critical_messages(&self) -> Vec<bool> {
-        let (trace, records) = (self.trace, &self.scope.records);
-        let mut ends = trace.select(records.clone(), &[RecordKind::Return, RecordKind::Role], &[]);
-        ends.retain(|end| trace.records()[*end].kind == RecordKind::Return || trace.records()[*end].leads());
-        let tallies = self.rounds.rounds.iter().filter(|round| !round.is_all_to_all());
-        let won = tallies.filter_map(|round| round.tally()).filter(|tally| tally.result == RoundResult::Won);
-        ends.extend(won.filter_map(|tally| tally.end_record));
-        let mut is_critical = vec![false; records.len()];
-        for end in ends {
-            let call = if let RecordDetail::Return { request, .. } = trace.records()[end].detail() {
-                self.formatter.run.history().events(request).map(|events| events.call)
-            } else {
-                None
-            };
-            let is_on_path = |link: &Link| match call {
-                Some(call) => link.event > call,
-                None => !matches!(link.input, InputKind::Timer(_) | InputKind::ClientTimeout),
-            };
-            for link in trace.links(trace.event_of(end)).take_while(is_on_path) {
-                let Some(sent) = trace.event(link.event).first().and_then(|arrival| arrival.sent()) else {
-                    continue;
-                };
-                let flag = sent.checked_sub(records.start).and_then(|index| is_critical.get_mut(index));
-                if flag.is_none_or(|flag| std::mem::replace(flag, true)) {
-                    break;
-                }
-            }
-        }
-        let flag = |sent: usize| sent.checked_sub(records.start).and_then(|index| is_critical.get(index));
-        self.rounds.messages.iter().map(|message| flag(message.send_record) == Some(&true)).collect()
     }
 }

@@ -61,9 +61,10 @@ impl LaneAssignment {
         }
         let client_lanes = if clients.len() > CLIENTS_MAX { 1 } else { clients.len() };
         let is_operator = |client: &ClientId| {
-            let first = run.history().operation_index(RequestId { client: *client, seq: 1 });
-            first.is_some_and(|first| {
-                matches!(run.history().operations()[first as usize].command.op, Op::Reweigh { .. })
+            let mut own =
+                (1..).map_while(|seq| run.history().operation_index(RequestId { client: *client, seq }));
+            own.all(|index| {
+                matches!(run.history().operations()[index as usize].command.op, Op::Reweigh { .. })
             })
         };
         let count =

@@ -264,7 +264,7 @@ pub(crate) struct RoundHeading {
     /// The record with which the round begins.
     pub start_record: usize,
     pub title: String,
-    /// The paper's name for the request, with the fields that the title lacks. It is empty in a routine repeat.
+    /// The request's name, with the fields that the title lacks. It is empty in a routine repeat.
     pub request: String,
     /// A description of the round's tally, or of why it has none.
     pub summary: String,

@@ -100,6 +100,8 @@ impl MessageSelection {
                 Some(text!("the servers’ log replication"))
             } else if is_late && !message.is_counted {
                 Some(LATE_REPLIES)
+            } else if message.is_critical {
+                None
             } else if message.role == MessageRole::Copy && !decides(message) {
                 Some(text!("copies for learners"))
             } else if !has_leader
@@ -178,6 +180,7 @@ impl MessageSelection {
             let reply = self.replies[place].map(|reply| &all.messages[reply]);
             let matters = |message: &RoundMessage| {
                 message.is_counted
+                    || message.is_critical
                     || message.role == MessageRole::Refusal
                     || scope.notes.iter().any(|(note, _)| note.send_record == Some(message.send_record))
             };

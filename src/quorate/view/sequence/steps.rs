@@ -12,7 +12,7 @@ use super::{
 };
 use crate::model::{Fact, NodeId, NodeSet, RequestId, Span, Time, said};
 use crate::rounds::{RoundResult, Rounds};
-use crate::sim::{Fault, FaultKind, LossReason, Record, RecordDetail, RecordKind, Trace};
+use crate::sim::{FaultKind, Record, RecordDetail, RecordKind, Trace};
 
 use crate::view::scene::wording::SceneFormatter;
 use std::cell::OnceCell;
@@ -36,8 +36,8 @@ pub(super) struct SequenceBuilder<'a> {
     pub hues: RoundHues,
     pub diagram: Diagram,
     pub folds: Vec<FoldedRange>,
-    /// The texts of the folds that have ended since the last step. The next gap marker shows them.
-    ended_folds: Vec<String>,
+    /// The indices of the folds that have ended since the last step. The next gap marker describes them.
+    ended_folds: Vec<usize>,
     /// The event of the item that is being added, and its time.
     pub now: (u32, Time),
     /// The last step on each lane.
@@ -120,7 +120,7 @@ impl<'a> SequenceBuilder<'a> {
             last_step_time: start,
             ended_folds: Vec::new(),
             now: (0, start),
-            is_critical: Vec::new(),
+            is_critical: rounds.messages.iter().map(|message| message.is_critical).collect(),
             reply_steps: BTreeMap::new(),
             shared_steps: BTreeMap::new(),
             request_arrows: BTreeMap::new(),
@@ -132,7 +132,6 @@ impl<'a> SequenceBuilder<'a> {
     }
 
     pub(super) fn build(mut self) -> Diagram {
-        self.is_critical = self.critical_messages();
         self.merge_similar_messages();
         self.add_initial_bands();
         for (place, event, item) in self.collect_items() {
@@ -140,8 +139,7 @@ impl<'a> SequenceBuilder<'a> {
             self.now = (event, self.trace.time_of(event).unwrap_or(record.at()));
             match item {
                 SequenceItem::FoldEnd(fold) => {
-                    self.ended_folds
-                        .extend(Some(self.folds[fold].text.clone()).filter(|text| !text.is_empty()));
+                    self.ended_folds.push(fold);
                     self.last_step_by_lane.fill(None);
                 }
                 SequenceItem::ReplySent(end) => self.on_reply_sent(place, end),
@@ -194,7 +192,13 @@ impl<'a> SequenceBuilder<'a> {
     /// comes through here, so a gap spans exactly the time between its neighbours.
     fn mark_elapsed_time(&mut self, record: usize) {
         let elapsed = self.now.1 - std::mem::replace(&mut self.last_step_time, self.now.1);
-        let mut texts = std::mem::take(&mut self.ended_folds);
+        let folds = Vec::from_iter(self.ended_folds.drain(..).map(|fold| &self.folds[fold]));
+        let mut texts = Vec::from_iter(folds.iter().filter_map(|fold| fold.repeats.clone()));
+        match folds.iter().map(|fold| fold.messages).sum::<usize>() {
+            0 => {}
+            1 => texts.push(said!(self.formatter.lang, "1 message omitted")),
+            messages => texts.push(said!(self.formatter.lang, "{messages} messages omitted", messages)),
+        }
         if !texts.is_empty() || elapsed >= self.idle_threshold && !self.diagram.steps.is_empty() {
             texts.insert(0, said!(self.formatter.lang, "+{ms} ms", ms = elapsed.as_ms().round()));
             self.push_divider(record, Divider::Omission, texts.join(" · "));
@@ -299,7 +303,8 @@ impl<'a> SequenceBuilder<'a> {
             self.on_role_change(place, record.node, (role, epoch, leads));
         } else if let RecordDetail::Fault { which, opens } = detail {
             let Some(fault) = self.formatter.run.faults().get(which) else { return };
-            if !self.is_fault_visible_in_lanes(fault) {
+            // Crashes and pauses have their own marks in the lanes.
+            if !fault.kind.halts_node() && !fault.kind.is_pause() {
                 let is_partition = matches!(fault.kind, FaultKind::Partition { .. });
                 let fault = self.formatter.names.apply(&crate::wording::fault::label(
                     &fault.kind,
@@ -341,27 +346,6 @@ impl<'a> SequenceBuilder<'a> {
         } else {
             self.on_client_record(place, record);
         }
-    }
-
-    /// Returns whether a fault is already visible from the crash, pause or lost-message symbols in the lanes, so
-    /// that it needs no divider.
-    fn is_fault_visible_in_lanes(&self, fault: &Fault) -> bool {
-        let FaultKind::Cut { from, .. } = fault.kind else {
-            return fault.kind.halts_node() || fault.kind.is_pause();
-        };
-        let drawn = self
-            .rounds
-            .messages
-            .iter()
-            .zip(&self.selection.is_message_drawn)
-            .filter(|(_, is_drawn)| **is_drawn);
-        let mut cut = drawn
-            .map(|(message, _)| message)
-            .filter(|message| message.loss_reason(self.trace) == Some(LossReason::Cut));
-        cut.any(|message| {
-            let at = self.trace.records()[message.end_record.unwrap_or(message.send_record)].at();
-            from.contains(message.from) && fault.from <= at && fault.until.is_none_or(|until| at <= until)
-        })
     }
 
     fn on_rule(&mut self, place: usize, node: NodeId, rule: Fact) {

@@ -76,11 +76,13 @@ pub(crate) fn rounds_in_range(run: &dyn SimulatedRun, records: &Range<usize>) ->
     Rounds::from_records(run, page_backward(run, records.start, 0.5)..records.end)
 }
 
-/// Like `rounds_in_range`, but includes heartbeats if the diagram shows them. Logical clocks never count
-/// heartbeats, so a diagram with clocks omits them.
+/// Like `rounds_in_range`, but includes the heartbeats that the diagram shows, and the critical paths. Logical clocks
+/// never count heartbeats, so a diagram with clocks has neither.
 pub(crate) fn rounds_to_draw(run: &dyn SimulatedRun, records: &Range<usize>, has_clocks: bool) -> Rounds {
-    match shows_heartbeats(run) && !has_clocks {
-        true => Rounds::with_heartbeats(run, page_backward(run, records.start, 0.5)..records.end),
-        false => rounds_in_range(run, records),
+    match (has_clocks, shows_heartbeats(run)) {
+        (true, _) => rounds_in_range(run, records),
+        (false, false) => rounds_in_range(run, records).with_critical_paths(run),
+        (false, true) => Rounds::with_heartbeats(run, page_backward(run, records.start, 0.5)..records.end)
+            .with_critical_paths(run),
     }
 }

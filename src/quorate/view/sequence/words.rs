@@ -137,27 +137,32 @@ impl<'a> SequenceFormatter<'a> {
         })
     }
 
-    /// Formats a round's first request as the paper does, such as `RequestVote(last_index=3, last_term=1)`. It leaves
-    /// out what `title` already says.
+    /// Formats a round's first request, such as `RequestVote(last_index=3, last_term=1)`. It leaves
+    /// out what `title` already says, and the fields that differ between its copies.
     pub(super) fn request_signature(&self, round: &Round, title: &str) -> Option<String> {
         let (kind, request) = (round.kind?, round.request?);
         let message = self.formatter.spec.messages.get(usize::from(request.code))?;
         // The first field is the epoch, which some requests leave blank.
         let is_blank = message.args.first().is_some_and(|(name, _)| !kind.identifying_args.contains(name));
-        let args =
-            message.args.iter().zip(request.args).skip(usize::from(is_blank)).filter(|((name, own), _)| {
-                // The other fields of an all-to-all round differ from sender to sender.
-                !kind.heading.en.contains(&format!("{{{name}}}"))
-                    && kind.log_args.is_none_or(|log| log.entry_count_arg != *name)
-                    && (!kind.is_all_to_all || *own != ArgKind::Value && kind.identifying_args.contains(name))
-            });
-        let fields = Vec::from_iter(args.map(|((name, kind), word)| {
-            format!(
-                "{}={}",
-                self.formatter.names.apply(name),
-                self.formatter.format_arg(Arg::Packed(*kind, word))
-            )
-        }));
+        let requests = round
+            .messages
+            .iter()
+            .map(|own| self.rounds.messages[*own])
+            .filter(|own| own.contents.code == request.code);
+        let first_event = |own: &RoundMessage| self.formatter.run.trace().event_of(own.send_record);
+        let broadcast = requests.clone().map(|own| first_event(&own)).min();
+        let mut fields = Vec::new();
+        for (index, (name, arg)) in message.args.iter().enumerate().skip(usize::from(is_blank)) {
+            let mut copies =
+                requests.clone().filter(|own| kind.is_all_to_all || Some(first_event(own)) == broadcast);
+            if copies.all(|own| own.contents.args[index] == request.args[index])
+                && !kind.heading.en.contains(&format!("{{{name}}}"))
+                && kind.log_args.is_none_or(|log| log.entry_count_arg != *name)
+            {
+                let value = self.formatter.format_arg(Arg::Packed(*arg, request.args[index]));
+                fields.push(format!("{}={value}", self.formatter.names.apply(name)));
+            }
+        }
         match fields.is_empty() {
             true => Some(message.name.to_owned()).filter(|name| {
                 !title.replace(['-', ' '], "").to_lowercase().starts_with(&name.to_lowercase())
@@ -279,13 +284,7 @@ impl<'a> SequenceFormatter<'a> {
                 let nodes: NodeSet = won.map(|own| own.node).collect();
                 match round.requesters.minus(nodes).is_empty() {
                     true => said!(lang, "{needed} of {total} each ✓", needed, total),
-                    false => said!(
-                        lang,
-                        "{needed} of {total} at {nodes} ✓",
-                        needed,
-                        total,
-                        nodes = self.formatter.format_nodes(nodes)
-                    ),
+                    false => said!(lang, "quorum at {nodes} ✓", nodes = self.formatter.format_nodes(nodes)),
                 }
             }
             RoundResult::Refused | RoundResult::Abandoned if late() > 0 => {

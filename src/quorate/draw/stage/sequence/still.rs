@@ -24,7 +24,7 @@ use crate::view::scene::wording::SceneFormatter;
 use crate::view::sequence::window::{self, first_record};
 use crate::view::sequence::{Diagram, NoteAnchor, Outline, SequenceScope, has_client_nodes};
 use std::cell::Cell;
-use std::ops::Range;
+use std::ops::{Range, RangeInclusive};
 use std::rc::Rc;
 
 /// With up to this many nodes, idle nodes keep their lanes, so that the lanes do not shift as the reader moves the
@@ -42,7 +42,7 @@ const PLAYBACK_PACE: (Span, f64) = (Span::ms(2), 650.0);
 /// The number of outages, longest first, whose critical paths a long diagram keeps.
 const KEPT_OUTAGES_MAX: usize = 3;
 /// The height of the time bar below a diagram, above which its shortest parts get no row.
-const TIME_BAR_HEIGHT_MAX: f64 = 180.0;
+const TIME_BAR_HEIGHT_MAX: f64 = 216.0;
 
 /// What a still diagram has below its legend.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -213,8 +213,16 @@ impl StillSequence {
         else {
             return (Self::new(figure, scenario, run, run.computed(), excerpt), LocalizedText::default());
         };
-        let sentence = figure.closing_sentence(&statement, run, excerpt.since);
-        (Self::new(figure, scenario, run, statement.at, excerpt), sentence)
+        let still = Self::new(figure, scenario, run, statement.at, excerpt);
+        let sentence = figure.closing_sentence(&statement, run, still.shown_times(figure));
+        (still, sentence)
+    }
+
+    /// Returns the times between which no request is left out at either end.
+    pub(crate) fn shown_times(&self, figure: &Figure) -> RangeInclusive<Time> {
+        let from = self.since.or(self.step_times.first().copied().filter(|_| self.is_cut.0));
+        let until = figure.moment().or(self.is_cut.1.then_some(self.end_time));
+        from.unwrap_or(Time(0))..=until.unwrap_or(Time(u64::MAX))
     }
 
     /// Returns the time at which the diagram is complete and playback stops.
