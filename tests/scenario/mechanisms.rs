@@ -85,7 +85,7 @@ fn what_also_happens_in_the_original_is_not_presented_as_new() {
         "faults": [{"partition": [["S1", "S2"]], "from": 500, "until": 1300}],
         "by_hand": [{"timeout": "S1", "timer": "Election", "at": 50}]});
     let session = edited(original, json!({"settings": {"checkquorum": true}}));
-    assert_has(&headline(&session), "There are 2 outages");
+    assert_has(headline(&session), "There are 2 outages");
     assert_has(&more(&session), "S4 steps down as the leader of term 2 because S1 is already in term 4");
 
     let session = edited(story("raft/leader-crash"), json!({"settings": {"prevote": true}}));
@@ -155,7 +155,7 @@ fn a_headline_counts_every_outage_and_the_answer_names_the_edit() {
 
     let calm = json!({"protocol": "raft", "nodes": 3, "leader": "S1", "duration": 8000});
     let session = edited(calm, json!({"faults": [{"loss": 0.5, "from": 1000}]}));
-    assert_has(&headline(&session), "There are now 6 outages");
+    assert_has(headline(&session), "There are now 6 outages");
     assert_eq!(edits(&session), "You added “50% loss”.");
 }
 

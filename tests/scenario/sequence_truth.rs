@@ -257,6 +257,14 @@ fn answers_that_nobody_waits_for_end_after_the_reply_and_are_not_bold() {
 }
 
 #[test]
+fn a_read_shows_all_heartbeats_that_confirm_its_leader() {
+    let read = r#""protocol": "raft", "nodes": 3, "leader": "S1", "network": {"delay": 10}, "duration": 400,
+        "settings": {"reads": "read-index"}, "clients": [{"start": 310, "limit": 1, "target": "S1", "reads": 100}]"#;
+    let text = drawn(&scenario(read), 340, prose);
+    assert_eq!(text.split(" | ").filter(|own| *own == "ack").count(), 2, "{text}");
+}
+
+#[test]
 fn rounds_say_what_their_messages_mean() {
     let cases: [(&str, u64, &[&str], &str); 3] = [
         ("raft/figure-7", 300, &["AppendEntries(prev_index=", "has term ", "log ends at #"], "lacks"),

@@ -5,7 +5,7 @@ use crate::model::rounds::RoundTable;
 pub(crate) const ROUNDS: RoundTable = RoundTable {
     kinds: &[],
     rule_notes: &[
-        (&["Hold"], text!("holds the lock for {left} ms")),
+        (&["Hold"], text!("gets the lock, valid for {left} ms")),
         (&["TooLate", "LoseLease"], text!("sees its lease expire")),
         (&["WriteLate"], text!("unaware that its lease has expired")),
     ],

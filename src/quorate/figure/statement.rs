@@ -5,7 +5,7 @@ mod timing;
 use super::{Figure, QuorumPicture};
 use crate::cause::{RunExplainer, outage_reason};
 use crate::explain::{RunFact, Tone, configuration_facts, facts};
-use crate::model::{Lang, NodeSet, Span, Time};
+use crate::model::{Lang, NodeSet, Outcome, Span, Time};
 use crate::scenario::{LocalizedText, Scenario, words};
 use crate::sim::{Frame, RecordKind, SimulatedRun};
 use crate::verdict::{
@@ -604,7 +604,14 @@ impl StatementBuilder<'_> {
             (true, None) => self.make_statement(
                 GOOD_TONE_CLASS,
                 words!("available"),
-                words!("the cluster stays available, and no request fails"),
+                match summary
+                    .requests
+                    .iter()
+                    .any(|one| matches!(one.operation.returned, Some((.., Outcome::Differs))))
+                {
+                    true => words!("the cluster stays available"),
+                    false => words!("the cluster stays available, and no request fails"),
+                },
             ),
             (true, Some(failed)) => self.make_statement(
                 PLAIN_TONE_CLASS,

@@ -1,8 +1,8 @@
 //! Finds the messages on critical paths.
 
 use super::{MessageRole, RoundMessage, RoundResult, Rounds};
-use crate::sim::{InputKind, Link, RecordDetail, RecordKind, SimulatedRun};
-use std::collections::BTreeMap;
+use crate::sim::{InputKind, Link, RecordDetail, RecordFilter, RecordKind, SimulatedRun, Trace};
+use std::collections::{BTreeMap, BTreeSet};
 
 impl Rounds {
     /// Marks each message that a reply to a client, a new leader or a won round waited for, and adds those that were
@@ -39,22 +39,53 @@ impl Rounds {
             }
         }
         for message in &mut self.messages {
-            message.is_critical = arrival_by_send.remove(&message.send_record).is_some();
+            message.is_critical = arrival_by_send.contains_key(&message.send_record);
+            if message.round.is_some() {
+                arrival_by_send.remove(&message.send_record);
+            }
         }
-        self.messages.extend(arrival_by_send.into_iter().filter_map(|(send_record, arrival)| {
-            Some(RoundMessage {
+        // One heartbeat alone would hide that the sender has asked everybody.
+        let mut sends = Vec::from_iter(arrival_by_send.keys().flat_map(|sent| similar_sends(trace, *sent)));
+        let mut known = BTreeSet::new();
+        known.extend(self.messages.iter().map(|message| message.send_record));
+        while let Some(send_record) = sends.pop() {
+            if !known.insert(send_record) {
+                continue;
+            }
+            let (sent, cause) = (&records[send_record], &trace.event(trace.event_of(send_record))[0]);
+            let filter = RecordFilter::of(&[RecordKind::Arrive, RecordKind::Vanish]);
+            let end_record = trace
+                .first(send_record..self.records.end, &filter, &mut |_, end| end.sent() == Some(send_record));
+            let is_critical = arrival_by_send.contains_key(&send_record);
+            let is_request = cause.kind != RecordKind::Arrive || cause.peer != sent.peer;
+            if let Some(end) = end_record.filter(|_| is_request && !is_critical) {
+                let mut effects = end..trace.records_until(trace.event_of(end));
+                sends.extend(
+                    effects.find(|own| {
+                        records[*own].kind == RecordKind::Send && records[*own].peer == sent.node
+                    }),
+                );
+            }
+            self.messages.push(RoundMessage {
                 send_record,
-                end_record: Some(arrival),
-                from: records[send_record].node,
-                to: records[arrival].node,
-                contents: records[send_record].sends()?,
+                end_record,
+                from: sent.node,
+                to: sent.peer,
+                contents: sent.sends().unwrap_or_default(),
                 role: MessageRole::Request,
                 round: None,
                 request: None,
                 is_counted: false,
-                is_critical: true,
-            })
-        }));
+                is_critical,
+            });
+        }
         self
     }
+}
+
+/// Returns the records of all messages of the same kind that the event of the record `sent` sends.
+fn similar_sends(trace: &Trace, sent: usize) -> impl Iterator<Item = usize> {
+    let (event, code) =
+        (trace.event_of(sent), move |place: usize| Some(trace.records()[place].sends()?.code));
+    (trace.records_until(event - 1)..trace.records_until(event)).filter(move |own| code(*own) == code(sent))
 }

@@ -120,11 +120,11 @@ impl<'a> SequenceBuilder<'a> {
             SequenceColour::Hue(hue)
         };
         if round.is_none() || is_unsolicited || is_first_vote {
-            if self.diagram.steps[step].label.is_some() {
+            let text = self.texts.message_label(&message);
+            if self.diagram.steps[step].label.as_ref().is_some_and(|(label, _)| label.text != text) {
                 step = self.push_step(from, place, StepOrdering::WithinLane);
             }
-            self.diagram.steps[step].label =
-                Some((ColouredText { text: self.texts.message_label(&message), colour }, to));
+            self.diagram.steps[step].label.get_or_insert((ColouredText { text, colour }, to));
         }
         let event = self.trace.event_of(place);
         if is_first_vote {

@@ -353,6 +353,9 @@ impl<'a> SequenceFormatter<'a> {
         ] {
             let nodes: NodeSet =
                 answers.iter().filter(|(_, own, _)| *own == answer).map(|(node, ..)| *node).collect();
+            let asked = round.messages.iter().map(|own| self.rounds.messages[*own].to).collect();
+            let nodes =
+                if answer == VoterResponse::Waiting { nodes.and(round.requesters.or(asked)) } else { nodes };
             let (colon, stop) = (lang.marks().colon, lang.marks().stop);
             sentences.extend(
                 (!nodes.is_empty())
