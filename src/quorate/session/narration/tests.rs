@@ -62,8 +62,12 @@ fn a_goal_is_reached_by_what_it_allows_and_by_nothing_else() {
     assert!(!session.is_edited(), "what the goal does not allow stays");
     let locked = edit(&mut session, Edit::Set(Parameter::Weight(NodeId(1)), 1));
     assert!(locked.is_none() && session.trial().expect("a goal").1.is_reached());
+    // The original run is simulated again over the next frames.
+    while session.has_work() {
+        session.tick(0.0, || true);
+    }
     let reply = session.reply(Side::First, Lang::En).expect("an answer");
-    assert_eq!(reply, "Writes now stop while S1 is down.");
+    assert_eq!(reply, "The outage lasts 628 ms instead of 240 ms.");
     session.apply(Playback::Tell(1));
     let (_, trial) = session.trial().expect("the next goal");
     assert!(!session.is_edited() && trial.number == (1, 2) && !trial.is_reached());
