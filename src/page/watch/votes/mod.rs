@@ -87,8 +87,12 @@ pub(crate) fn VotesPanel(props: &PanelProps) -> Html {
     // Show a hint instead of the button until the user has tried a control.
     let is_untried = host.is_narrated() && host.active_parameter().parameter.get().is_none() && !is_edited;
     let is_asked = host.read(|session| session.goal().is_some());
-    let may_split =
-        has_bar && !is_untried && !is_asked && known.0.len() == 1 && scenario.thresholds.len() > 1;
+    // The bars that answer an edit of weights take this button's place among the few controls of a story.
+    let is_answered = host.is_narrated()
+        && matches!(host.active_parameter().parameter.get(), Some(Parameter::Weight(_)))
+        && host.read(|session| session.what_changed().is_some_and(|own| own.cause.votes_bars.is_some()));
+    let is_offered = !is_untried && !is_asked && !is_answered;
+    let may_split = has_bar && is_offered && known.0.len() == 1 && scenario.thresholds.len() > 1;
     let split = (may_split && !is_split.get()).then(|| {
         let (host, is_split) = (host.clone(), Rc::clone(&is_split));
         let onclick = move |_| {

@@ -89,12 +89,19 @@ test("notes follow the control without a warning, and appear as the figure plays
 });
 
 test("a figure with a poster takes the height that its diagram needs", async ({ page, article }) => {
-  await article(sequence('vary="none"', transactions(1), POSTER) + sequence('vary="none"', transactions(3), POSTER), { head });
+  // The first diagram ends before its reply, so it has no time bar.
+  await article(sequence('vary="none" at="45"', transactions(1), POSTER) + sequence('vary="none"', transactions(3), POSTER), { head });
   await expectWhole(page);
   await expect(frameOf(page).locator(".sq-view")).not.toContainClass("vertical");
   await expect(frameOf(page, 1).locator(".sq-view")).toContainClass("vertical");
   await expect.poll(() => heightOf(run(page))).toBeLessThan(400);
   await expect.poll(() => heightOf(run(page, 1))).toBeGreaterThan(600);
+});
+
+test("a figure of a single write closes with its time bar", async ({ page, article }) => {
+  await article(sequence('vary="none"', transactions(1), POSTER), { head });
+  await expect(frameOf(page).locator(".sq-key")).toContainText("Write “a” took");
+  await expectWhole(page);
 });
 
 for (const width of [700, 360]) {
