@@ -2,7 +2,7 @@
 
 use super::count::weights_matter;
 use super::wording::SceneFormatter;
-use super::{DETAILED_NODES_MAX, quorum_rules_of};
+use super::{DETAILED_NODES_MAX, LAZY_BUILDERS, quorum_rules_of};
 use crate::model::{NodeId, NodeSet, Rule, Weight, said};
 use crate::sim::{FaultKind, Frame, Health};
 use crate::wording::fault;
@@ -14,10 +14,12 @@ const LINKS_MAX: usize = 120;
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct PartitionSide {
     pub nodes: NodeSet,
-    /// A label for the side's votes, and whether they form a quorum. `None` if the protocol has no quorums or the
-    /// side has no voters.
-    pub quorum_status: Option<(String, bool)>,
+    pub quorum_status: QuorumStatus,
 }
+
+/// A label for a side's votes, and whether they form a quorum. `None` if the protocol has no quorums or the side has
+/// no voters.
+pub(super) type QuorumStatus = Option<(String, bool)>;
 
 /// A network link shown in the diagram.
 #[derive(Clone, Debug, PartialEq)]
@@ -61,14 +63,16 @@ pub(crate) fn partition_sides(words: &SceneFormatter, frame: &Frame) -> Vec<Part
             break;
         }
         left = left.minus(side);
-        sides.push(PartitionSide { nodes: side, quorum_status: side_quorum_status(words, frame, side) });
+        let quorum_status =
+            LAZY_BUILDERS.get().and_then(|lazy| (lazy.side_quorum_status)(words, frame, side));
+        sides.push(PartitionSide { nodes: side, quorum_status });
     }
     sides
 }
 
 /// Describes the most votes that a running node can collect on a side, under the rule that the side's nodes use, and
 /// returns whether they form a quorum.
-fn side_quorum_status(words: &SceneFormatter, frame: &Frame, side: NodeSet) -> Option<(String, bool)> {
+pub(super) fn side_quorum_status(words: &SceneFormatter, frame: &Frame, side: NodeSet) -> QuorumStatus {
     let lang = words.lang;
     let is_up = |node: NodeId| frame.nodes[node.index()].health == Health::Up;
     // In a weighted vote, only the supporters count.
