@@ -61,8 +61,9 @@ test("a change is answered in the protocol's own words", { tag: "@full" }, async
   await node(page, "Coordinator").click();
   await asked(page, "Coordinator").getByRole("button", { name: "Crash", exact: true }).click();
   await traceAfter(page, before);
-  const reply = inspector(page).getByRole("status").filter({ hasText: /Coordinator is down.*voted yes, and can neither commit nor abort alone/ });
-  await expect(reply).toBeVisible();
+  const reply = inspector(page).getByRole("status").filter({ hasText: "The outage lasts 600 ms instead of 375 ms." });
+  await expect(reply).toContainText("You added “Crash of Coordinator”.");
+  await expect(inspector(page).getByRole("group", { name: "Yours" }).getByRole("img", { name: /no coordinator/ })).toBeVisible();
   await expect(reply).not.toContainText(/leader|led/);
 });
 
