@@ -227,7 +227,7 @@ fn a_source_that_is_not_there_is_told() {
         ),
         ("https://example.org/", "quorate: https://example.org/: no such file"),
         ("https://example.org/#top", "quorate: link: the URL does not contain a scenario."),
-        ("#s=1.zzz", "quorate: link: `#s` must be a complete Quorate link"),
+        ("#s=1.zzz", "quorate: link: The link is cut off or damaged."),
         (env!("CARGO_MANIFEST_DIR"), concat!("quorate: ", env!("CARGO_MANIFEST_DIR"))),
     ] {
         let output = ran(&["run", source]);

@@ -308,7 +308,7 @@ fn what_is_wrong_is_told_with_its_line_and_column() {
             "<iframe src=\"https://example.org/?embed#scenari=raft/cap\">",
             "1:1: `#` must be `scenario=` followed by a name",
         ),
-        ("A [link](https://example.org/#s=1.zzz)", "1:3: `#s` must be a complete Quorate link"),
+        ("A [link](https://example.org/#s=1.zzz)", "1:3: The link is cut off or damaged."),
     ] {
         let error = refused("wrong.md", page);
         assert!(error.starts_with(&format!("quorate: wrong.md:{told}")), "{page}: {error}");

@@ -145,11 +145,8 @@ fn hostile_links_are_refused_in_a_sentence() {
     let fields: Vec<String> = (0..20_000).map(|number| format!(r#""a{number}":[]"#)).collect();
     let wide = format!("{{{}}}", fields.join(","));
     for (link, sentence) in [
-        (
-            "#s=1.!!!".to_owned(),
-            "`#s` must be a complete Quorate link, but got a truncated or corrupted link.",
-        ),
-        ("#s=1.".to_owned(), "`#s` must be a complete Quorate link, but got a truncated or corrupted link."),
+        ("#s=1.!!!".to_owned(), "The link is cut off or damaged. Copy the whole link again."),
+        ("#s=1.".to_owned(), "The link is cut off or damaged. Copy the whole link again."),
         ("#s=7.abc".to_owned(), "`#s` must be a version 1 link (\"1.…\"), but got \"7\"."),
         (
             format!("#s=1.{}", Base64UrlUnpadded::encode_string(&bomb)),

@@ -17,7 +17,7 @@ fn raft(fields: &str) -> String {
 #[test]
 fn a_bad_address_is_refused_in_one_short_sentence() {
     for (address, english, chinese) in [
-        ("#s=1.XY1NC8IwDIb".to_owned(), "`#s` must be a complete Quorate link", "`#s` 应为"),
+        ("#s=1.XY1NC8IwDIb".to_owned(), "The link is cut off or damaged.", "链接被截断"),
         ("#s=7.abc".to_owned(), "`#s` must be a version 1 link", "`#s` 应为"),
         (
             "#scenario=raft/none".to_owned(),

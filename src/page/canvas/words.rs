@@ -4,6 +4,9 @@ crate::words::words! {
     NODES: "Cluster diagram. Use the arrow keys to navigate, Enter to open a menu, and + or − to change votes.";
     HOW: "Swipe to partition the network. Tap a node, link, message or client for actions.";
     HOW_SHORT: "Swipe to partition";
+    HOW_FAULTS: "Tap a node, swipe to partition the network, or drag a fault.";
+    HOW_FAULTS_SHORT: "Tap, swipe or drag a fault";
+    HOW_VOTES: "Press + to add a vote";
     HOW_QUORUMS: "These are example quorums, not from this run. Tap a node to take it down.";
     HOW_QUORUMS_SHORT: "Examples only. Tap a node to crash it.";
     HOW_SEQUENCE: "Tap a round, message or answer, or drag a crash.";
@@ -18,8 +21,6 @@ crate::words::words! {
     ANSWER_OF: "{node} at {at}";
     NO_RULE: "The trace records no rule for this step.";
     FIELDS: "Fields";
-    HOW_SITES: "Drag a node to another site, or to an empty area to create a site.";
-    HOW_SITES_SHORT: "Drag the nodes";
     SITE: "Site";
     REMOVE_SITE: "Remove the site";
     ROUND_TRIP_TO: "Round trip (ping) to {site}";
@@ -85,14 +86,10 @@ crate::words::words! {
     PLAY_FIRST: "Play";
     PLAY: "Play";
     PAUSE: "Pause";
-    TO_START: "Go to the start";
     STEP_BACK: "Step back";
-    STEP_ON: "Step forward";
     NOTABLE_BACK: "Previous notable event";
     NOTABLE_ON: "Next notable event";
     SPEED: "Speed";
-    AUTO: "Auto";
-    AUTO_HELP: "Playback slows down while important messages are in flight and speeds up otherwise";
     CRASH: "Crash";
     CRASH_UNSENT: "Crash and drop just-sent messages";
     ZOOM_IN: "Zoom in";
@@ -115,7 +112,6 @@ crate::words::words! {
     DUPLICATE: "Duplicate";
     RESTART: "Restart";
     PROPOSE: "Propose a value";
-    VOTES: "Votes";
     CLOSE: "Close";
     SWITCH: "Enable or disable";
     ON: "on";

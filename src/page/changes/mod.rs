@@ -1,4 +1,4 @@
-//! Shows the effect of the user's edits below the headline: its bars, and its cost. On request, it also
+//! Shows the effect of the user's edits below the headline: its cause, its bars, and its cost. On request, it also
 //! shows a table that compares the edited run with the original, and the list of edits.
 
 quorate::model::translations!(crate::changes);
@@ -11,6 +11,7 @@ pub(crate) use time_bars::render_time_bars;
 
 use crate::host::{Host, PanelProps};
 use crate::platform::dom;
+use crate::stage::caption_links::render_linked_caption;
 use crate::timeline::outcome_bar::suggest_different_outcome;
 use quorate::explain::ChangeEffect;
 use quorate::model::{Lang, Text, said};
@@ -24,7 +25,7 @@ const TABLE_ID: &str = "all-changes";
 
 /// Names the edits, and gives the reason for the headline. If the runs do not differ, suggests a value that would change
 /// the outcome.
-pub(crate) fn describe_cause(host: &Host, lang: Lang) -> String {
+fn describe_cause(host: &Host, lang: Lang) -> String {
     let Some(changed) = host.read(|session| session.what_changed().cloned()) else { return String::new() };
     let heartbeat = changed.edited.describe_final_slow_heartbeat(Some(&changed.original));
     let notes = [
@@ -39,24 +40,7 @@ pub(crate) fn render_table(panel: &PanelProps) -> Html {
     html! { <ChangesTable ..panel.clone() /> }
 }
 
-/// Renders the table of changes with its headline, for the Details view.
-pub(crate) fn render_panel(panel: &PanelProps) -> Html {
-    let (host, lang) = (&panel.host, panel.lang);
-    let Some(changed) = host.read(|session| session.what_changed().cloned()) else {
-        return html! { <div hidden=true /> };
-    };
-    html! {
-        <div class={classes!("changes-panel", changed.is_failing_or_unsafe.then_some("broken"))}>
-            <div role="status" aria-atomic="true">
-                <b>{ crate::words::with_non_breaking_spaces(&host.apply_names(changed.headline.get(lang))) }</b>
-                <p>{ host.apply_names(&describe_cause(host, lang)) }</p>
-            </div>
-            { render_table(panel) }
-        </div>
-    }
-}
-
-/// The bars, the cost, and the folded table.
+/// The cause, the bars, the cost, and the folded table.
 #[component]
 fn ChangesTable(PanelProps { host, lang, .. }: &PanelProps) -> Html {
     let lang = *lang;
@@ -79,6 +63,7 @@ fn ChangesTable(PanelProps { host, lang, .. }: &PanelProps) -> Html {
             </tr>
         }
     };
+    let cause = describe_cause(host, lang);
     let rows = changed.comparison.rows(lang);
     let cost = changed.comparison.trade_off(lang).map(|cost| {
         let class = match cost.effect {
@@ -102,6 +87,8 @@ fn ChangesTable(PanelProps { host, lang, .. }: &PanelProps) -> Html {
         .filter(|_| !host.has_time_bar() || changed.cause.votes_bars.is_none());
     html! {
         <div class="changes-table">
+            // A goal's card has its own feedback.
+            <p class="cause" role="status">if host.read(Session::goal).is_none() { { host.read(|session| render_linked_caption(&cause, session.focused(), lang)) } }</p>
             <div>{ changed.cause.votes_bars.as_ref().map(|bars| round::render_votes_bars(host, bars, lang)) }</div>
             <div class={host.has_time_bar().then_some("time-copy")}>{ time_bars.map(|bars| render_time_bars(host, bars, lang)) }</div>
             <div>{ cost }{ period }</div>

@@ -105,7 +105,7 @@ fn render_reopen_button(props: &ClassDialogProps, story_step: usize, attempt: Sc
         let handout = host.read(|session| (**session.opened()).clone());
         host.perform(Open::Scenario(Box::new(attempt.clone()), None));
         host.perform(Open::MadeFrom(Box::new(handout)));
-        host.perform(Lesson::Try(story_step));
+        host.perform(Lesson::TryOwn(story_step));
         on_close.emit(());
     };
     html! { <button class="text-button" type="button" {onclick}>{ words::OPEN_ATTEMPT.get(props.panel.lang) }</button> }

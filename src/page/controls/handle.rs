@@ -21,21 +21,28 @@ pub(crate) struct Drag<T> {
     /// The state of the dragged item when the drag began.
     pub(crate) start_state: T,
     pub(crate) gesture_id: u32,
-    start_x: f64,
+    start: (f64, f64),
     has_moved: bool,
 }
 
 impl<T> Drag<T> {
     pub(crate) fn new(event: &PointerEvent, start_state: T, gesture_id: u32) -> Self {
-        Self { start_state, gesture_id, start_x: event.client_x().into(), has_moved: false }
+        Self {
+            start_state,
+            gesture_id,
+            start: (event.client_x().into(), event.client_y().into()),
+            has_moved: false,
+        }
     }
 
     /// Returns the horizontal distance dragged so far, divided by `pixels`, or `None` while the gesture could still
     /// be a tap.
     pub(crate) fn track_pointer(&mut self, event: &PointerEvent, pixels: f64) -> Option<i64> {
         event.stop_propagation();
-        let dx = f64::from(event.client_x()) - self.start_x;
-        self.has_moved |= dx.abs() >= 3.0;
+        let (dx, dy) =
+            (f64::from(event.client_x()) - self.start.0, f64::from(event.client_y()) - self.start.1);
+        // A finger that moves up or down is scrolling the page.
+        self.has_moved |= dx.abs() >= 3.0 && (event.pointer_type() != "touch" || dx.abs() > dy.abs());
         self.has_moved.then_some((dx / pixels).round() as i64)
     }
 }
@@ -104,13 +111,12 @@ fn fault_outlasts_run(host: &Host, parameter: Parameter) -> bool {
     })
 }
 
-/// Shows a notification that explains why a parameter cannot move any further.
+/// Shows a notification that explains why a parameter cannot move any further, unless the picture shows that.
 fn notify_limit_reached(host: &Host, parameter: Parameter, is_up: bool) {
     let text = match (parameter, is_up) {
         (Parameter::End(_), true) => words::FOR_GOOD,
-        (Parameter::End(_), false) | (Parameter::Start(_), true) => words::ENDS_LATER,
         (Parameter::Threshold(_), _) => words::NEEDS_SOME,
-        (Parameter::Weight(_), _) => return,
+        (Parameter::Weight(_), _) | (Parameter::End(_), false) | (Parameter::Start(_), true) => return,
         _ => words::WITHIN_RUN,
     };
     host.notify(text.get(host.lang()));

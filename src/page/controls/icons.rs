@@ -9,7 +9,6 @@ pub(crate) enum Icon {
     Check,
     Cross,
     Undo,
-    Redo,
     Dice,
     Plus,
     Trash,
@@ -17,10 +16,7 @@ pub(crate) enum Icon {
     Download,
     Upload,
     Disk,
-    Diagram,
     BalanceScale,
-    Bolt,
-    Rows,
     Help,
     Clock,
     StopSign,
@@ -43,7 +39,6 @@ impl Icon {
             Self::Pause => "M9 6v12M15 6v12",
             Self::Check => "M5 13l4 4L19 7",
             Self::Undo => "M9 14L4 9l5-5M4 9h10.5a5.5 5.5 0 0 1 0 11H11",
-            Self::Redo => "M15 14l5-5-5-5M20 9H9.5a5.5 5.5 0 0 0 0 11H13",
             Self::Dice => {
                 "M5 3h14a2 2 0 0 1 2 2v14a2 2 0 0 1-2 2H5a2 2 0 0 1-2-2V5a2 2 0 0 1 2-2M8 8h.01M16 8h.01M12 12h.01M8 16h.01M16 16h.01"
             }
@@ -55,12 +50,7 @@ impl Icon {
             Self::Download => "M12 3v12M7 11l5 5 5-5M4 20h16",
             Self::Upload => "M12 16V4M7 9l5-5 5 5M4 20h16",
             Self::Disk => "M4 6c0-4 16-4 16 0v12c0 4-16 4-16 0zM4 6c0 4 16 4 16 0M4 12c0 4 16 4 16 0",
-            Self::Diagram => {
-                "M12 4a2 2 0 1 0 0 4 2 2 0 0 0 0-4M5 16a2 2 0 1 0 0 4 2 2 0 0 0 0-4M19 16a2 2 0 1 0 0 4 2 2 0 0 0 0-4M11 8l-5 8M13 8l5 8M7 18h10"
-            }
             Self::BalanceScale => "M12 4v16M8 20h8M5 7h14M5 7l-3 7h6zM19 7l-3 7h6z",
-            Self::Bolt => "M13 3L5 14h6l-1 7 8-11h-6z",
-            Self::Rows => "M4 5h4v4H4zM10 5h4v4h-4zM16 5h4v4h-4zM4 14h4v4H4zM10 14h4v4h-4z",
             Self::Clock => "M12 3a9 9 0 1 0 0 18 9 9 0 0 0 0-18M12 7v5l3 2",
             Self::StopSign => "M8 3h8l5 5v8l-5 5H8l-5-5V8zM8 12h8",
             Self::Link => "M9 17H7A5 5 0 0 1 7 7h2M15 7h2a5 5 0 1 1 0 10h-2M8 12h8",

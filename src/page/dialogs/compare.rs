@@ -1,8 +1,8 @@
 //! Runs one scenario with several protocols, and fills in a comparison table as the results arrive.
 
 use super::search::{
-    SearchProps, cancel_button, error_message, format_count, render_icon_button, render_search_title,
-    screen_reader_status,
+    SearchProps, cancel_button, error_message, format_count, open_revision, render_icon_button,
+    render_own_results, render_search_title, screen_reader_status, use_form_state,
 };
 use crate::controls::Toggle;
 use crate::controls::icons::Icon;
@@ -22,7 +22,7 @@ pub(crate) fn CompareTab(props: &SearchProps) -> Html {
     use_searches(&props.searches);
     let lang = props.panel.lang;
     let same = props.panel.host.read(|session| comparable_protocol_flags(session.scenario()));
-    let chosen = use_state(|| same.clone());
+    let chosen = use_form_state(&props.panel.host, "protocols", || same.clone());
     let search = props.searches.get(SearchKind::CompareProtocols);
     let is_running = search.as_ref().is_some_and(|search| search.status == SearchStatus::Running);
     let start = {
@@ -41,6 +41,7 @@ pub(crate) fn CompareTab(props: &SearchProps) -> Html {
                 SearchKind::CompareProtocols,
                 TaskRequest::Compare(CompareRequest { document, protocols }),
                 subject,
+                open_revision(&host),
             );
         })
     };
@@ -80,7 +81,7 @@ pub(crate) fn CompareTab(props: &SearchProps) -> Html {
                 // The button stays the same element, so that it keeps the focus when its meaning changes.
                 { if is_running { cancel_button(props, SearchKind::CompareProtocols) } else { render_icon_button(lang, name, Icon::Play, search.is_none(), start) } }
             </div>
-            <div>{ search.map(|search| render_status(props, &search)) }</div>
+            <div>{ search.map(|search| render_own_results(props, &search, render_status(props, &search))) }</div>
         </div>
     }
 }

@@ -2,7 +2,8 @@
 
 use super::search::{
     SearchProps, SearchStat, cancel_button, elapsed_time_stat, error_message, format_count, format_rate,
-    render_icon_button, render_search_title, render_stats, screen_reader_status,
+    open_revision, render_icon_button, render_own_results, render_search_title, render_stats,
+    screen_reader_status, use_form_state,
 };
 use super::steps::CounterexampleSteps;
 use crate::controls::icons::{Icon, icon};
@@ -113,7 +114,7 @@ impl ExploreForm {
 pub(crate) fn ExploreTab(props: &SearchProps) -> Html {
     use_searches(&props.searches);
     let lang = props.panel.lang;
-    let form = use_state(|| ExploreForm::for_model(0));
+    let form = use_form_state(&props.panel.host, "explore", || ExploreForm::for_model(0));
     let search = props.searches.get(SearchKind::ExploreStates);
     let change = {
         let form = form.clone();
@@ -129,7 +130,9 @@ pub(crate) fn ExploreTab(props: &SearchProps) -> Html {
             let order =
                 form.to_request(|| host.read(|session| to_json(&session.focused().scenario().untold())));
             let subject = LocalizedText::each(|lang| describe_request(&host, &order, lang));
-            searches.start(SearchKind::ExploreStates, TaskRequest::Explore(order), subject);
+            let scenario =
+                open_revision(&host).filter(|_| !matches!(order.what, ExploreTarget::Model { .. }));
+            searches.start(SearchKind::ExploreStates, TaskRequest::Explore(order), subject, scenario);
         })
     };
     let is_running = search.as_ref().is_some_and(|search| search.status == SearchStatus::Running);
@@ -162,7 +165,7 @@ pub(crate) fn ExploreTab(props: &SearchProps) -> Html {
                     { if is_running { cancel_button(props, SearchKind::ExploreStates) } else { render_icon_button(lang, texts::FIND_START, Icon::Search, true, start) } }
                 </div>
             </div>
-            <div>{ search.map(|search| render_status(props, &search)) }</div>
+            <div>{ search.map(|search| render_own_results(props, &search, render_status(props, &search))) }</div>
         </div>
     }
 }

@@ -3,8 +3,8 @@
 
 use super::search::{
     CopyButton, SearchProps, SearchStat, cancel_button, elapsed_time_stat, error_message, format_count,
-    format_rate, render_icon_button, render_search_title, render_skipped_checks, render_stats,
-    screen_reader_status,
+    format_rate, open_revision, render_icon_button, render_own_results, render_search_title,
+    render_skipped_checks, render_stats, screen_reader_status, use_form_state,
 };
 use crate::controls::SegmentedControl;
 use crate::controls::icons::{Icon, icon};
@@ -31,7 +31,9 @@ const DEFAULT_SCHEDULE_LIMIT_INDEX: usize = 1;
 pub(crate) fn FindTab(props: &SearchProps) -> Html {
     use_searches(&props.searches);
     let lang = props.panel.lang;
-    let limit = use_state(|| if has_scripted_nodes(props) { 0 } else { DEFAULT_SCHEDULE_LIMIT_INDEX });
+    let limit = use_form_state(&props.panel.host, "limit", || {
+        if has_scripted_nodes(props) { 0 } else { DEFAULT_SCHEDULE_LIMIT_INDEX }
+    });
     let search = props.searches.get(SearchKind::FindCounterexample);
     let start = {
         let (searches, host, limit) = (props.searches.clone(), props.panel.host.clone(), *limit);
@@ -61,7 +63,7 @@ pub(crate) fn FindTab(props: &SearchProps) -> Html {
                     { if is_running { cancel_button(props, SearchKind::FindCounterexample) } else { render_icon_button(lang, name, Icon::Search, primary, start) } }
                 </div>
             </div>
-            <div>{ search.map(|search| render_status(props, &search)) }</div>
+            <div>{ search.map(|search| render_own_results(props, &search, render_status(props, &search))) }</div>
         </div>
     }
 }
@@ -83,6 +85,7 @@ fn start_search(host: &Host, searches: &Searches, schedules: u64, prepare: fn(&S
         SearchKind::FindCounterexample,
         TaskRequest::Find(FindRequest { document, seed, schedules }),
         subject,
+        open_revision(host),
     );
 }
 

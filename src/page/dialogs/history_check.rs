@@ -103,6 +103,7 @@ pub(crate) fn HistoryCheckTab(props: &SearchProps) -> Html {
                 SearchKind::CheckHistory,
                 order,
                 LocalizedText::each(|lang| name.get(lang).to_owned()),
+                None,
             );
         });
         html! { <button key={name.en} class="btn small" type="button" {onclick}>{ name.get(lang) }</button> }

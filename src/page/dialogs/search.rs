@@ -8,14 +8,19 @@ use super::history_check::HistoryCheckTab;
 use super::sweep::SweepTab;
 use crate::controls::icons::{Icon, icon};
 use crate::controls::{Dialog, SegmentedControl};
-use crate::host::PanelProps;
 use crate::host::searches::{BackgroundSearch, SearchKind, SearchStatus, Searches, use_searches};
+use crate::host::{ByAddress, Host, PanelProps};
 use crate::platform::dom;
 use crate::words::{self, localize, search as texts};
 use quorate::model::{Lang, Text};
+use quorate::scenario::Scenario;
 use quorate::task::TaskReport;
 use quorate::task::{ExploreReport, FindReport};
 use quorate::verdict::Judgement;
+use std::any::Any;
+use std::cell::RefCell;
+use std::collections::BTreeMap;
+use std::rc::Rc;
 use yew::prelude::*;
 
 #[derive(Clone, PartialEq, Properties)]
@@ -161,6 +166,43 @@ pub(crate) fn CopyButton(props: &CopyButtonProps) -> Html {
 /// Renders the name of the scenario, model or file that is being searched.
 pub(crate) fn render_search_title(search: &BackgroundSearch, lang: Lang) -> Html {
     html! { <p class="search-subject">{ search.title.get(lang).to_owned() }</p> }
+}
+
+/// Returns the revision of the open scenario, by which a search knows what it is about.
+pub(crate) fn open_revision(host: &Host) -> Option<Rc<Scenario>> {
+    Some(host.read(|session| Rc::clone(session.scenario_at_last_edit())))
+}
+
+/// Renders a search's results. Those of another scenario are folded away, so that they are not taken for the open one's.
+pub(crate) fn render_own_results(props: &SearchProps, search: &BackgroundSearch, results: Html) -> Html {
+    if search.scenario.is_none() || search.scenario == open_revision(&props.panel.host) {
+        return results;
+    }
+    let lang = props.panel.lang;
+    let summary = localize(texts::EARLIER_RESULTS, lang, &[("title", search.title.get(lang))]);
+    html! { <details class="earlier-results"><summary>{ summary }</summary>{ results }</details> }
+}
+
+/// The values of the forms, by name, each with the opened scenario that it was filled in for.
+#[derive(Default)]
+struct KeptForms(RefCell<BTreeMap<&'static str, KeptForm>>);
+type KeptForm = (ByAddress, Rc<dyn Any>);
+
+/// Like `use_state`, but the value outlives its tab and the dialog, until another scenario is opened.
+#[hook]
+pub(crate) fn use_form_state<T, F>(host: &Host, name: &'static str, initial: F) -> UseStateHandle<T>
+where
+    T: Clone + 'static,
+    F: FnOnce() -> T,
+{
+    let (kept, opened) =
+        (host.shared_state::<KeptForms>(), host.read(|session| ByAddress(Rc::clone(session.opened()))));
+    let state = use_state(|| {
+        let known = kept.0.borrow_mut().remove(name).filter(|(scenario, _)| *scenario == opened);
+        known.and_then(|(_, value)| value.downcast_ref().cloned()).unwrap_or_else(initial)
+    });
+    kept.0.borrow_mut().insert(name, (opened, Rc::new(T::clone(&state))));
+    state
 }
 
 /// Renders a hint that lists the checks that the search skips, if there are any.

@@ -15,7 +15,7 @@ use crate::host::{ByAddress, PanelProps, links};
 use crate::platform::dom;
 use crate::platform::visibility::on_first_visible;
 use crate::stage::ClusterDiagram;
-use crate::timeline::compact::CompactTimeline;
+use crate::timeline::Timeline;
 use crate::words;
 use control::{ValuePicker, use_outcome_ranges};
 use quorate::draw::figure::{TappedNodes, sentence};
@@ -108,7 +108,7 @@ pub(crate) fn EmbeddedFigure(EmbeddedFigureProps { panel, trace, children }: &Em
                 if state.view == EmbedView::Time { <FigureTimeBar ..panel.clone() /> }
                 if !matches!(state.view, EmbedView::Timeline | EmbedView::Time) { <ClusterDiagram host={host.clone()} {version} {lang} told=true is_figure=true shows_overlap={state.figure.shows_quorum_overlap()} tapping={tapping.clone()} /> }
                 if let Some(tapping) = &tapping { <p class={classes!("figure-hint", (!tapping.toggled_nodes.is_empty()).then_some("is-tapped"))} aria-hidden="true">{ &tapping.hint }</p> }
-                if matches!(state.view, EmbedView::Timeline | EmbedView::DiagramAndTimeline) { <CompactTimeline panel={panel.clone()} movable=false has_strip=false /> }
+                if matches!(state.view, EmbedView::Timeline | EmbedView::DiagramAndTimeline) { <Timeline panel={panel.clone()} is_figure=true /> }
             </div>
             <div class="figure-row">
                 // The quorums and the time bar do not change during playback, so they have no play button.

@@ -31,10 +31,10 @@ pub(crate) struct LazyFunctions {
     pub(crate) render_live_actions: fn(&PanelProps) -> Html,
     /// Renders the figure and the sliders below the weights of a live run.
     pub(crate) render_live_conditions: fn(&PanelProps) -> Html,
-    /// Explains why the edited run differs from the original.
-    pub(crate) describe_change_cause: fn(&Host, Lang) -> String,
-    /// Renders the outcome bar below a timeline.
-    pub(crate) render_outcome_bar: fn(OutcomeBarProps) -> Option<Html>,
+    /// Renders the outcome bar above the timeline, and the buttons that show it and the original run.
+    pub(crate) render_what_if: fn(OutcomeBarProps) -> Html,
+    /// Renders the field in which a node's weight is typed.
+    pub(crate) render_weight_input: fn(&Host, NodeId, u32) -> Html,
     /// Returns a node that could fork the log on its own if it were Byzantine.
     pub(crate) node_that_can_fork_alone: fn(&Scenario) -> Option<NodeId>,
     /// Describes what happens at one moment of a run.
@@ -42,12 +42,9 @@ pub(crate) struct LazyFunctions {
     /// Renders the protocol setting that determines the run's outcome, or returns `None` if the nodes' voting
     /// weights alone determine it.
     pub(crate) render_deciding_setting: fn(&PanelProps) -> Option<Html>,
-    /// Renders the current goal. The flag is set in the Details view, which also shows the goal's caption.
-    pub(crate) render_goal: fn(&PanelProps, bool) -> Html,
+    pub(crate) render_goal: fn(GoalProps) -> Html,
     /// Renders the user's earlier answer to the current question.
     pub(crate) render_earlier_answer: fn(&PanelProps) -> Html,
-    /// Renders the controls for the scenario fields that the current lesson goal lets the user change.
-    pub(crate) render_goal_controls: fn(&PanelProps, &Callback<PageMode>) -> Html,
     /// Prepares a figure's Sequence view to illustrate a time, and returns the time at which it is complete.
     pub(crate) prepare_sequence_figure: fn(&Host, &Session, Time) -> Time,
 }
@@ -59,8 +56,8 @@ pub(crate) enum TopologyGesture {
     Partition(NodeSet),
     /// Reconnects all nodes.
     Heal,
-    /// A node was dragged onto a site, another node or an empty area.
-    MoveNode(NodeId, Option<TapTarget>),
+    /// A node was dragged onto the site with this index.
+    MoveNode(NodeId, usize),
 }
 
 /// The target and position of a context menu in the diagram.
@@ -134,7 +131,14 @@ pub(crate) struct OutcomesProps {
     pub(crate) height: f64,
 }
 
-/// The props of the outcome bar below a timeline.
+/// The props of a goal's card.
+#[derive(Clone, PartialEq, Properties)]
+pub(crate) struct GoalProps {
+    pub(crate) panel: PanelProps,
+    pub(crate) on_mode: Callback<PageMode>,
+}
+
+/// The props of the outcome bar above the timeline.
 #[derive(Clone, PartialEq)]
 pub(crate) struct OutcomeBarProps {
     pub(crate) panel: PanelProps,

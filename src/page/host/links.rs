@@ -118,7 +118,8 @@ pub(crate) fn goal_link_suffix(
     if Rc::ptr_eq(scenario, lesson) {
         format!("&goal={step}")
     } else {
-        goal_link_params(&link_to(host, lesson, lesson), step)
+        let own = if host.read(Session::has_found_solution) { "&own=1" } else { "" };
+        own.to_owned() + &goal_link_params(&link_to(host, lesson, lesson), step)
     }
 }
 
@@ -138,7 +139,7 @@ pub(crate) fn share_link(host: &Host, session: &Session, at: Option<Time>) -> St
     };
     let Some(goal) = goal else { return link + open };
     let open = if host.is_narrated() { "" } else { "&open=workbench" };
-    link + open + &goal_link_params(&link_to(host, lesson, lesson), goal)
+    link + open + &goal_link_suffix(host, session.scenario(), lesson, goal)
 }
 
 /// Saves the playground as a single HTML file that opens with the given URL fragment.

@@ -5,13 +5,13 @@
 
 mod active_parameter;
 mod dialog_kind;
+mod disclosure;
 mod lazy_functions;
 pub(crate) mod links;
 pub(crate) mod mode;
 mod names;
 mod page;
 mod props;
-mod saved_caption;
 pub(crate) mod searches;
 pub(crate) mod sliced;
 pub(crate) mod storage;
@@ -20,15 +20,15 @@ mod tab;
 pub(crate) mod url_options;
 
 pub(crate) use dialog_kind::{ClassroomDialog, DialogKind};
+pub(crate) use disclosure::Disclosure;
 pub(crate) use lazy_functions::{
-    ActionMarkersProps, ContextMenuAnchor, LazyFunctions, OutcomeBarProps, OutcomesProps, SequenceProps,
-    TopologyGesture,
+    ActionMarkersProps, ContextMenuAnchor, GoalProps, LazyFunctions, OutcomeBarProps, OutcomesProps,
+    SequenceProps, TopologyGesture,
 };
 pub(crate) use page::Page;
 pub(crate) use props::{ByAddress, PanelProps};
 pub(crate) use tab::InspectorTab;
 
-use crate::host::mode::PageMode;
 use crate::words::{self, format_number, localize};
 use quorate::model::{Lang, NodeId, Time};
 use quorate::scenario::{LocalizedText, Scenario, View};
@@ -67,7 +67,6 @@ pub(crate) enum ShellRequest {
     /// Download the wasm part that contains the scenario editing code.
     LoadEditingCode,
     ShowDialog(DialogKind),
-    /// Show an inspector tab. On a phone, this opens the inspector's sheet.
     ShowInspectorTab(InspectorTab),
     /// Search for a counterexample, and open it when it is found.
     FindCounterexample,
@@ -132,8 +131,7 @@ struct HostInner {
     /// The index of the trace record that the user last jumped to.
     last_seek_record: Cell<Option<usize>>,
     active_parameter: active_parameter::ActiveParameter,
-    /// The story's current caption, which stays visible when the Details view is opened.
-    saved_caption: RefCell<Option<saved_caption::SavedCaption>>,
+    disclosure: Disclosure,
     diagram_caption: RefCell<String>,
     is_embedded: bool,
     on_request: Callback<ShellRequest>,
@@ -179,7 +177,7 @@ impl Host {
             awaited_downloads: Cell::new(0),
             last_seek_record: Cell::new(None),
             active_parameter: active_parameter::ActiveParameter::default(),
-            saved_caption: RefCell::default(),
+            disclosure: Disclosure::default(),
             diagram_caption: RefCell::default(),
             is_embedded,
             on_request,
@@ -187,6 +185,7 @@ impl Host {
         };
         let host = Self { inner: Rc::new(inner) };
         host.sync_reader_settings();
+        host.reset_disclosure();
         host
     }
 
@@ -305,6 +304,11 @@ impl Host {
         self.inner.last_seek_record.get()
     }
 
+    /// Returns the caption below the diagram in the Details view.
+    pub(crate) fn diagram_caption(&self) -> &RefCell<String> {
+        &self.inner.diagram_caption
+    }
+
     /// Returns whether the user is waiting for a download.
     pub(crate) fn is_downloading(&self) -> bool {
         self.inner.awaited_downloads.get() > 0
@@ -388,18 +392,14 @@ impl Host {
         self.inner.lazy_functions.get().map(|rest| (rest.render_live_conditions)(panel)).unwrap_or_default()
     }
 
-    /// Returns the sentence that explains why the edited run differs from the original.
-    pub(crate) fn describe_change_cause(&self, lang: Lang) -> String {
-        self.inner
-            .lazy_functions
-            .get()
-            .map(|rest| (rest.describe_change_cause)(self, lang))
-            .unwrap_or_default()
+    /// Renders the outcome bar above the timeline, and the buttons that show it and the original run.
+    pub(crate) fn render_what_if(&self, props: OutcomeBarProps) -> Html {
+        self.inner.lazy_functions.get().map(|rest| (rest.render_what_if)(props)).unwrap_or_default()
     }
 
-    /// Renders the outcome bar below a timeline, if there is a parameter to show.
-    pub(crate) fn render_outcome_bar(&self, props: OutcomeBarProps) -> Option<Html> {
-        (self.inner.lazy_functions.get()?.render_outcome_bar)(props)
+    /// Renders the field in which a node's weight is typed.
+    pub(crate) fn render_weight_input(&self, node: NodeId, weight: u32) -> Option<Html> {
+        Some((self.inner.lazy_functions.get()?.render_weight_input)(self, node, weight))
     }
 
     /// Returns a node that could fork the log on its own if it were Byzantine. This needs the editing code, which
@@ -436,27 +436,14 @@ impl Host {
         (self.inner.lazy_functions.get()?.render_deciding_setting)(panel)
     }
 
-    /// Renders the current goal. The Details view also shows the goal's caption.
-    pub(crate) fn render_goal(&self, panel: &PanelProps, is_details_view: bool) -> Html {
-        self.inner
-            .lazy_functions
-            .get()
-            .map(|rest| (rest.render_goal)(panel, is_details_view))
-            .unwrap_or_default()
+    /// Renders the card of the current goal.
+    pub(crate) fn render_goal(&self, props: GoalProps) -> Html {
+        self.inner.lazy_functions.get().map(|rest| (rest.render_goal)(props)).unwrap_or_default()
     }
 
     /// Renders the user's earlier answer to the current question.
     pub(crate) fn render_earlier_answer(&self, panel: &PanelProps) -> Html {
         self.inner.lazy_functions.get().map(|rest| (rest.render_earlier_answer)(panel)).unwrap_or_default()
-    }
-
-    /// Renders the controls for the scenario fields that the current lesson goal lets the user change.
-    pub(crate) fn render_goal_controls(&self, panel: &PanelProps, on_mode: &Callback<PageMode>) -> Html {
-        self.inner
-            .lazy_functions
-            .get()
-            .map(|rest| (rest.render_goal_controls)(panel, on_mode))
-            .unwrap_or_default()
     }
 
     /// Registers the entry points of the editing code, and applies the edits that were waiting for it.
@@ -611,7 +598,7 @@ impl Host {
 
     /// Returns whether the page shows a time bar, or keeps room for one.
     pub(crate) fn has_time_bar(&self) -> bool {
-        self.is_narrated() && !self.is_embedded() && self.read(Session::has_time_bar)
+        !self.is_embedded() && self.read(Session::has_time_bar)
     }
 
     /// Returns the multiplier for the time that a caption is shown.

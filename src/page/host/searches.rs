@@ -2,7 +2,7 @@
 
 use crate::platform::dom;
 use crate::platform::worker::{WorkerEvent, WorkerHandle};
-use quorate::scenario::LocalizedText;
+use quorate::scenario::{LocalizedText, Scenario};
 use quorate::task::{CheckRequest, TaskReport, TaskRequest};
 use std::cell::{Cell, RefCell};
 use std::rc::{Rc, Weak};
@@ -53,6 +53,8 @@ pub(crate) struct BackgroundSearch {
     pub(crate) request: Rc<TaskRequest>,
     /// The display name of the scenario, model or file that is being searched.
     pub(crate) title: Rc<LocalizedText>,
+    /// The scenario that was open at the start, if the search is about it.
+    pub(crate) scenario: Option<Rc<Scenario>>,
     /// The latest progress report or result from the search's worker.
     pub(crate) report: Option<Rc<TaskReport>>,
     pub(crate) status: SearchStatus,
@@ -95,9 +97,15 @@ impl Searches {
         &self.0.slots_by_kind[kind as usize]
     }
 
-    /// Starts a search, which replaces the last one of its kind.
-    pub(crate) fn start(&self, kind: SearchKind, request: TaskRequest, subject: LocalizedText) {
-        self.start_with_file(kind, request, None, subject);
+    /// Starts a search, which replaces the last one of its kind. `scenario` is the open one, if the search is about it.
+    pub(crate) fn start(
+        &self,
+        kind: SearchKind,
+        request: TaskRequest,
+        subject: LocalizedText,
+        scenario: Option<Rc<Scenario>>,
+    ) {
+        self.start_with_file(kind, request, None, subject, scenario);
     }
 
     /// Starts checking the history in a file. Only the worker reads the file, because it may be large.
@@ -107,6 +115,7 @@ impl Searches {
             TaskRequest::Check(request),
             Some(file),
             LocalizedText::new(file.name(), ""),
+            None,
         );
     }
 
@@ -116,6 +125,7 @@ impl Searches {
         request: TaskRequest,
         file: Option<&web_sys::File>,
         title: LocalizedText,
+        scenario: Option<Rc<Scenario>>,
     ) {
         let slot = self.slot(kind);
         let inner: Weak<SearchesInner> = Rc::downgrade(&self.0);
@@ -129,6 +139,7 @@ impl Searches {
         *slot.search.borrow_mut() = Some(BackgroundSearch {
             request,
             title,
+            scenario,
             report: None,
             status,
             elapsed_ms: 0.0,

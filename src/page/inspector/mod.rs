@@ -20,27 +20,23 @@ mod why;
 pub(crate) use checks::VerdictButton;
 
 use crate::host::searches::SearchKind;
-use crate::host::{DialogKind, Host, InspectorTab, PanelProps};
+use crate::host::{DialogKind, InspectorTab, PanelProps};
 use crate::platform::dom;
 use crate::words::{self, search as texts};
-use quorate::model::Lang;
 use quorate::session::{Selection, Session};
 use yew::prelude::*;
 
 #[derive(Clone, PartialEq, Properties)]
 pub(crate) struct InspectorProps {
-    pub(crate) host: Host,
-    pub(crate) version: u32,
-    pub(crate) lang: Lang,
+    pub(crate) panel: PanelProps,
     pub(crate) tab: InspectorTab,
     pub(crate) on_tab: Callback<InspectorTab>,
 }
 
 #[component]
 pub(crate) fn Inspector(props: &InspectorProps) -> Html {
-    let InspectorProps { host, version, lang, tab, on_tab } = props;
-    let (version, lang, tab) = (*version, *lang, *tab);
-    let panel = PanelProps { host: host.clone(), version, lang };
+    let InspectorProps { panel, tab, on_tab } = props;
+    let (host, lang, tab) = (&panel.host, panel.lang, *tab);
     let (selected, has_logs) = host.read(|session| (session.selection(), protocol_has_logs(session)));
     let title = |which: InspectorTab| match (which, selected) {
         (InspectorTab::Node, Selection::Node(node)) => host.node_name(node),
@@ -86,7 +82,7 @@ pub(crate) fn Inspector(props: &InspectorProps) -> Html {
         }
     };
     let tables = predictions::use_prediction_tables(host, tab == InspectorTab::Logs, lang);
-    let body = tab_content(tab, panel, has_logs, &tables);
+    let body = tab_content(tab, panel.clone(), has_logs, &tables);
     html! {
         <div class="inspector">
             <div class="tabs" role="tablist" aria-label={words::INSPECTOR.get(lang)} {onkeydown}>

@@ -46,6 +46,7 @@ pub(crate) struct Listener {
     target: EventTarget,
     event_name: &'static str,
     closure: Closure<dyn FnMut(Event)>,
+    is_capturing: bool,
 }
 
 impl Listener {
@@ -54,18 +55,39 @@ impl Listener {
         event_name: &'static str,
         handler: impl FnMut(Event) + 'static,
     ) -> Self {
-        let closure = Closure::new(handler);
+        Self::add(target, event_name, Closure::new(handler), false)
+    }
+
+    /// Like `new`, but the handler gets each event before its target does.
+    pub(crate) fn capturing(
+        target: &EventTarget,
+        event_name: &'static str,
+        handler: impl FnMut(Event) + 'static,
+    ) -> Self {
+        Self::add(target, event_name, Closure::new(handler), true)
+    }
+
+    fn add(
+        target: &EventTarget,
+        event_name: &'static str,
+        closure: Closure<dyn FnMut(Event)>,
+        is_capturing: bool,
+    ) -> Self {
         // If adding the listener fails, it is simply never called.
-        let _ = target.add_event_listener_with_callback(event_name, closure.as_ref().unchecked_ref());
-        Self { target: target.clone(), event_name, closure }
+        let function = closure.as_ref().unchecked_ref();
+        let _ = target.add_event_listener_with_callback_and_bool(event_name, function, is_capturing);
+        Self { target: target.clone(), event_name, closure, is_capturing }
     }
 }
 
 impl Drop for Listener {
     fn drop(&mut self) {
-        let _ = self
-            .target
-            .remove_event_listener_with_callback(self.event_name, self.closure.as_ref().unchecked_ref());
+        let function = self.closure.as_ref().unchecked_ref();
+        let _ = self.target.remove_event_listener_with_callback_and_bool(
+            self.event_name,
+            function,
+            self.is_capturing,
+        );
     }
 }
 

@@ -54,7 +54,12 @@ fn render_elections(ElectionCount { total, needless }: ElectionCount, lang: Lang
     html! { <div class={classes!(note.is_some().then_some("bad"))}><dt>{ text!("Elections").get(lang) }</dt><dd><b>{ total }</b>{ " " }<small>{ note }</small></dd></div> }
 }
 
-pub(crate) fn render_conditions(props @ PanelProps { host, lang, .. }: &PanelProps) -> Html {
+pub(crate) fn render_conditions(props: &PanelProps) -> Html {
+    html! { <Conditions ..props.clone() /> }
+}
+
+#[component]
+fn Conditions(props @ PanelProps { host, lang, .. }: &PanelProps) -> Html {
     let lang = *lang;
     let figures = host.read(|session| {
         let status = session.status().filter(|_| !session.scenario().clients.is_empty())?;

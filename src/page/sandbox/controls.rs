@@ -1,20 +1,14 @@
-//! The menus of the sandbox, and the playback buttons.
+//! The menus and buttons that open or change a sandbox.
 
-use crate::canvas::words::{PAUSE, PLAY, SPEED, TRANSPORT};
 use crate::controls::Picker;
-use crate::controls::icons::{Icon, icon};
 use crate::host::Host;
-use crate::words::{START_AGAIN, UNDO};
 use quorate::catalogue::{Entry, PROTOCOLS, Problem};
 use quorate::model::{CompactSort as _, Lang, Text, said};
 use quorate::scenario::Scenario;
-use quorate::session::{Command, History, Lesson, Open, Playback, Sandbox, Session, Speed, StateEdit};
+use quorate::session::{Open, Sandbox, Session, StateEdit};
 use std::cell::Cell;
 use yew::prelude::*;
 
-/// The playback speeds, as multiples of the normal speed, with their labels.
-const SPEEDS: [(f64, &str); 6] =
-    [(0.25, "¼×"), (0.5, "½×"), (1.0, "1×"), (2.0, "2×"), (4.0, "4×"), (16.0, "16×")];
 /// The largest cluster size in the sandbox's menu. The Details view allows more nodes.
 const NODES_MAX: usize = 9;
 
@@ -140,59 +134,4 @@ pub(crate) fn render_cluster_pickers(host: &Host, lang: Lang) -> Option<Html> {
             }
         </div>
     })
-}
-
-/// Returns the index of the preset closest to the current speed, which keys and the Details view can set to other values.
-fn speed_index(host: &Host) -> usize {
-    let factor = match host
-        .read(|session| (session.is_live().then(|| session.normal_live_ratio()), session.playback().speed))
-    {
-        (None, _) => 1.0 / host.reading_time_factor(),
-        (Some(_), Speed::Times(factor)) => factor,
-        (Some(normal), speed) => speed.ratio(normal) / normal,
-    };
-    SPEEDS.windows(2).take_while(|pair| pair[0].0 * pair[1].0 < factor * factor).count()
-}
-
-/// Renders **Pause**, **Step**, the speed menu and **Start again**. In a story, a step leads to the next caption, the
-/// speed is that of the captions, and starting again keeps the edits.
-pub(crate) fn render_playback_controls(host: &Host, lang: Lang) -> Html {
-    let (is_playing, is_live, start) =
-        host.read(|session| (session.playback().playing, session.is_live(), session.scenario().start));
-    let chosen = speed_index(host);
-    let on_pick = {
-        let host = host.clone();
-        move |index: usize| match is_live {
-            true => host.perform(Playback::SetSpeed(Speed::Times(SPEEDS[index].0))),
-            false => host.set_reading_time_factor(1.0 / SPEEDS[index].0),
-        }
-    };
-    let (step, again): (Command, Command) = match (is_live, host.read(Session::is_presented)) {
-        (false, _) => (Playback::Tell(1).into(), Playback::Seek(start).into()),
-        (true, true) => (Lesson::NextStep.into(), Sandbox::StartAgain.into()),
-        (true, false) => (Playback::Step(1).into(), Sandbox::StartAgain.into()),
-    };
-    // Nobody reads captions at the highest speed.
-    let speeds = &SPEEDS[..SPEEDS.len() - usize::from(!is_live)];
-    let options = Vec::from_iter(speeds.iter().map(|(_, name)| AttrValue::from(*name)));
-    let can_undo = host.read(|session| session.can_undo_redo().0);
-    html! {
-        <div class="live-transport" role="group" aria-label={TRANSPORT.get(lang)}>
-            <button id="live-toggle" class={classes!("btn", (is_live && !is_playing).then_some("primary"))} type="button" onclick={host.perform_on_click(Playback::Toggle.into())}>
-                { if is_playing { PAUSE } else { PLAY }.get(lang) }
-            </button>
-            <button class="btn" type="button" onclick={host.perform_on_click(step)}>{ text!("Step").get(lang) }</button>
-            <Picker label={SPEED.get(lang)} {options} {chosen} {on_pick} />
-            // An embed has this button in its own bar.
-            if !host.is_embedded() {
-                <button class="btn" type="button" onclick={host.perform_on_click(again)}>{ START_AGAIN.get(lang) }</button>
-            }
-            // A story has this button below its caption.
-            if is_live {
-                <button class="btn icon-only" type="button" aria-label={UNDO.get(lang)} title={UNDO.get(lang)} aria-disabled={(!can_undo).then_some("true")} onclick={host.perform_on_click(History::Undo.into())}>{ icon(Icon::Undo) }</button>
-            }
-            // An embed has no Tools menu. It loads the editor only if its scenario has a starting state.
-            if host.is_embedded() && is_live && host.read(|session| session.opened().has_starting_state() && session.scenario().entry.starting_state_kind.is_some()) { { render_state_button(host, lang) } }
-        </div>
-    }
 }

@@ -1,10 +1,10 @@
 //! The panel of a live run, which shows the current status and suggests what to try. After a what-if edit, such as
-//! moving an earlier fault, it shows the comparison instead.
+//! moving an earlier fault, it shows the headline of the comparison instead.
 
-use crate::host::{Host, PanelProps};
+use crate::host::PanelProps;
 use crate::stage::caption_links::render_linked_caption;
 use crate::words::{RUN_FULL, with_non_breaking_spaces};
-use quorate::model::Lang;
+use quorate::model::{Lang, Time};
 use quorate::session::{Playback, Session};
 use quorate::status::introduction;
 use yew::prelude::*;
@@ -19,13 +19,10 @@ struct StatusPanelContents {
 }
 
 impl StatusPanelContents {
-    fn from_session(host: &Host, session: &Session, lang: Lang) -> Self {
+    fn from_session(session: &Session, lang: Lang) -> Self {
         if let Some(changed) = session.what_changed() {
-            return Self {
-                headline: changed.headline.get(lang).to_owned(),
-                detail: host.describe_change_cause(lang),
-                is_alarming: changed.is_failing_or_unsafe,
-            };
+            let headline = changed.headline.get(lang).to_owned();
+            return Self { headline, detail: String::new(), is_alarming: changed.is_failing_or_unsafe };
         }
         let status = session.status();
         let step = session.live_step().map(|step| (&step.headline, &step.detail));
@@ -49,25 +46,27 @@ impl StatusPanelContents {
     }
 }
 
-/// Whether the user has rewound to before a fault, a repair, a planned change or a manual action.
-fn is_replaying(session: &Session) -> bool {
+/// Returns the times of the run's faults, repairs, planned changes and manual actions.
+pub(crate) fn action_times(session: &Session) -> impl Iterator<Item = Time> {
     let plan = session.run().plan();
     let faults = session.run().faults().iter().flat_map(|fault| [Some(fault.from), fault.until]);
-    faults
-        .chain(plan.manual_actions.iter().map(|action| action.at()))
-        .flatten()
-        .chain(plan.change_times())
-        .any(|at| session.playhead_target() < at && at <= session.seekable_end())
+    faults.chain(plan.manual_actions.iter().map(|action| action.at())).flatten().chain(plan.change_times())
 }
 
-pub(crate) fn render_panel(props: &PanelProps) -> Html {
+/// Whether the user has rewound to before an action.
+fn is_replaying(session: &Session) -> bool {
+    action_times(session).any(|at| session.playhead_target() < at && at <= session.seekable_end())
+}
+
+#[component]
+pub(crate) fn LiveStatusPanel(props: &PanelProps) -> Html {
     let (host, lang) = (&props.host, props.lang);
     let StatusPanelContents { headline, detail, is_alarming } =
-        host.read(|session| StatusPanelContents::from_session(host, session, lang));
+        host.read(|session| StatusPanelContents::from_session(session, lang));
     let is_answer = host.read(|session| session.what_changed().is_some());
     let tied = |text: &str| host.read(|session| render_linked_caption(text, session.focused(), lang));
     html! {
-        <>
+        <section class="say">
             <div class={classes!("say-words", is_alarming.then_some("broken"), (headline.len() > LONG_HEADLINE_BYTES).then_some("long"), if is_answer { "answer" } else { "status" })}>
                 <div role="status" aria-live="polite" aria-atomic="true">
                     <h2>{ tied(&with_non_breaking_spaces(&headline)) }</h2>
@@ -75,13 +74,10 @@ pub(crate) fn render_panel(props: &PanelProps) -> Html {
                 </div>
             </div>
             if is_answer {
-                if !host.read(Session::is_presented) { { host.render_changes_table(props) } }
-                <div class="say-do suggestion">
-                    <span class="going"><button id="go-on" class="go" type="button" onclick={host.perform_on_click(Playback::Play.into())}>{ text!("Continue").get(lang) }</button></span>
-                </div>
+                <div class="going"><button id="go-on" class="go" type="button" onclick={host.perform_on_click(Playback::Play.into())}>{ text!("Continue").get(lang) }</button></div>
             } else {
                 { host.render_live_actions(props) }
             }
-        </>
+        </section>
     }
 }

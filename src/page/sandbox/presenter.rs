@@ -16,10 +16,10 @@ fn leader_to_show(session: &Session) -> Option<NodeId> {
     let involved = session.live_step().map(|step| step.nodes).unwrap_or_default();
     let leaders = session.frame().nodes.iter().filter(|node| node.leads && node.health != Health::Crashed);
     let leader = leaders.max_by_key(|node| (involved.contains(node.id), node.epoch))?;
-    session.is_presented().then_some(leader.id)
+    (session.is_presented() && session.is_live()).then_some(leader.id)
 }
 
-pub(super) fn render_leader_card(host: &Host) -> Option<Html> {
+pub(crate) fn render_leader_card(host: &Host) -> Option<Html> {
     host.read(|session| progress::render_progress_table(host, session.focused(), leader_to_show(session)?))
 }
 
@@ -30,11 +30,11 @@ pub(super) fn render_navigation(host: &Host, lang: Lang) -> Html {
         event
     });
     html! {
-        <span class="going">
-            <button class="btn" type="button" onclick={host.perform_on_click(Lesson::PreviousStep.into())}>{ WATCH_BACK.get(lang) }</button>
+        <div class="going detour-do">
             <button id="go-on" class="go" type="button" onclick={host.perform_on_click(Lesson::NextStep.into())}>{ WATCH_NEXT.get(lang) }</button>
+            <button class="btn" type="button" onclick={host.perform_on_click(Lesson::PreviousStep.into())}>{ WATCH_BACK.get(lang) }</button>
             { super::suggestions::render_write_button(host, lang) }
-            <button class="btn" type="button" aria-keyshortcuts="L" onclick={to_lesson}>{ BACK_TO_LESSON.get(lang) }<kbd class="not-phone" aria-hidden="true">{ "L" }</kbd></button>
-        </span>
+            <button id="to-lesson" class="btn" type="button" aria-keyshortcuts="L" onclick={to_lesson}>{ BACK_TO_LESSON.get(lang) }<kbd class="not-phone" aria-hidden="true">{ "L" }</kbd></button>
+        </div>
     }
 }

@@ -111,9 +111,14 @@ pub(super) fn render_suggestions(host: &Host, lang: Lang) -> Html {
     // Each button stays the same element whatever its text, so that it keeps the focus.
     let buttons = offered.into_iter().enumerate().map(|(place, (suggestion, label))| {
         let (text, host) = (host.apply_names(&label), host.clone());
-        let onclick = move |_| host.perform(host.read(|session| to_command(suggestion, &host, session)));
+        let onclick = move |event: MouseEvent| {
+            // By the second click of a double click, the button has another meaning.
+            if event.detail() < 2 {
+                host.perform(host.read(|session| to_command(suggestion, &host, session)));
+            }
+        };
         let is_first = place == 0;
         html! { <button key={place} id={is_first.then_some("go-on")} class={if is_first { "go" } else { "btn" }} type="button" {onclick}>{ text }</button> }
     });
-    html! { <span class="going">{ for buttons.chain(render_write_button(host, lang)) }</span> }
+    html! { <div class="going suggestion">{ for buttons.chain(render_write_button(host, lang)) }</div> }
 }

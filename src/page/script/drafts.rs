@@ -175,9 +175,10 @@ pub(super) fn save_open_code(host: &Host) {
     save_open_code_replacing(host, None);
 }
 
-/// Records that `code` passed its exercise's test. If that code is still open, it also becomes the draft.
+/// Records that `code` passed its exercise's test. If that code is still open and there is no draft, it becomes
+/// the draft. Only an edit replaces one, which may come from another tab.
 pub(super) fn record_passing_code(host: &Host, exercise: &Exercise, code: &str) {
-    if host.read(source_code) == code {
+    if host.read(source_code) == code && current_draft(host, Some(exercise)).is_none() {
         save_open_code(host);
     }
     let Some(key) = open_code_storage_key(host).and_then(|_| storage_key(host, Some(exercise))) else {

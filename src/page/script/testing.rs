@@ -232,6 +232,7 @@ pub(super) fn render_result(host: &Host, lang: Lang) -> Option<Html> {
     let rerun = rerun.and_then(|_| host.read(|session| rerun::describe_outcome(host, session, failed, lang)));
     let is_rerun = rerun.is_some();
     let (verdict, class) = rerun.unwrap_or_else(|| test.describe_status(lang));
+    let verdict = verdict.replace('`', "");
     let (lead, rest) = verdict.split_at(quorate::tell::first_sentence(&verdict).len());
     let part = test.report.as_ref().filter(|report| !report.is_shrinking);
     let part = part.map(|report| f64::from(report.tried) / f64::from(report.total.max(1)));

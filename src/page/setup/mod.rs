@@ -1,4 +1,4 @@
-//! The setup panel on the left, which edits everything that determines a run.
+//! The setup, which the Details view adds to the column. It edits everything else that determines a run.
 
 pub(crate) mod recording;
 
@@ -39,15 +39,8 @@ pub(crate) struct SetupSectionProps {
     pub(crate) trouble: Option<Finding>,
 }
 
-#[derive(Clone, PartialEq, Properties)]
-pub(crate) struct SetupProps {
-    pub(crate) panel: PanelProps,
-    /// The rendered bar that shows the nodes' voting weights and the quorum threshold.
-    pub(crate) votes: Html,
-}
-
 #[component]
-pub(crate) fn SetupPanel(SetupProps { panel: props, votes }: &SetupProps) -> Html {
+pub(crate) fn SetupPanel(props: &PanelProps) -> Html {
     let scenario = ByAddress(props.host.read(|session| Rc::clone(session.focused().scenario())));
     let part = SetupSectionProps { host: props.host.clone(), scenario, lang: props.lang, trouble: None };
     let trouble = props.host.read(|session| session.focused().verdict().failure());
@@ -74,7 +67,7 @@ pub(crate) fn SetupPanel(SetupProps { panel: props, votes }: &SetupProps) -> Htm
     };
     html! {
         <div class="setup">
-            { place(&["weights", "thresholds", "quorums"], html! { <>{ votes.clone() }<weights::WeightsSection ..SetupSectionProps { trouble, ..part.clone() } /></> }) }
+            { place(&["quorums"], html! { <weights::WeightsSection ..SetupSectionProps { trouble, ..part.clone() } /> }) }
             { place(&[], html! { <protocol::ProtocolSection ..part.clone() /> }) }
             { place(&["flaws"], html! { <settings::FlawsSection ..part.clone() /> }) }
             { place(&[], html! { <changes::RuleChangesSection ..part.clone() /> }) }

@@ -10,17 +10,16 @@ mod sequence;
 mod toasts;
 
 use super::address::UrlSync;
-use super::frames::FrameLoop;
+use super::frames::{ColumnInputs, FrameLoop};
 use super::header::Header;
 use super::keys;
-use super::nav::ActivePanel;
 use super::opening::{self, InitialSession};
 use crate::host::mode::PageMode;
 use crate::host::searches::Searches;
 use crate::host::url_options::{EmbedView, UrlOptions, is_embedded};
 use crate::host::{DialogKind, Host, InspectorTab, Page, PanelProps, ShellRequest, Theme, storage};
 use crate::platform::dom::{self, Listener, Timeout};
-use crate::watch::PresenterOverlay;
+use crate::watch::{PresenterOverlay, StagePanels};
 use crate::words::{self, scenario_title};
 use listeners::add_window_listeners;
 use player::loaded_player;
@@ -107,7 +106,8 @@ pub(crate) enum Msg {
     SetLang(Lang),
     SetTheme(Theme),
     SelectTab(InspectorTab),
-    Navigate(ActivePanel, Option<InspectorTab>),
+    /// Shows the code in the side panel of the Details view, or else the inspector.
+    ShowCode(bool),
     KeyDown(web_sys::KeyboardEvent),
     UrlChanged,
     FileDragOver(bool),
@@ -126,7 +126,6 @@ struct PanelCallbacks {
     set_lang: Callback<Lang>,
     set_theme: Callback<Theme>,
     select_tab: Callback<InspectorTab>,
-    navigate: Callback<(ActivePanel, Option<InspectorTab>)>,
     toggle_overlay: Callback<PresenterOverlay>,
 }
 
@@ -138,7 +137,6 @@ impl PanelCallbacks {
             set_theme: send.reform(Msg::SetTheme),
             select_tab: send.reform(Msg::SelectTab),
             toggle_overlay: send.reform(Msg::ToggleOverlay),
-            navigate: send.reform(|(sheet, tab)| Msg::Navigate(sheet, tab)),
         }
     }
 }
@@ -148,6 +146,8 @@ pub(crate) struct App {
     url_options: UrlOptions,
     /// A counter that is incremented to make the panels render again.
     render_version: u32,
+    /// The render version at which the column's contents last changed, and what they depended on.
+    column: (u32, Option<ColumnInputs>),
     frame_loop: FrameLoop,
     open_dialog: Option<DialogKind>,
     /// Whether the lesson editor is open.
@@ -156,7 +156,8 @@ pub(crate) struct App {
     lesson_scroll_target: Option<(usize, u32)>,
     searches: Searches,
     tab: InspectorTab,
-    active_panel: ActivePanel,
+    /// Whether the side panel of the Details view shows the code, if there is any.
+    shows_code: bool,
     mode: PageMode,
     presenter_overlay: PresenterOverlay,
     selection: Selection,
@@ -190,6 +191,10 @@ impl App {
             (player.on_session_change)(self);
         }
         self.render_version = self.render_version.wrapping_add(1);
+        let inputs = self.host.read(|session| ColumnInputs::during_playback(session, self.host.lang()));
+        if has_acted || inputs.is_none() || inputs != self.column.1 {
+            self.column = (self.render_version, inputs);
+        }
         true
     }
 
@@ -313,13 +318,14 @@ impl Component for App {
         let mut app = Self {
             url_options,
             render_version: 0,
+            column: (0, None),
             frame_loop: FrameLoop::new(ctx.link().callback(Msg::AnimationFrame)),
             open_dialog: None,
             is_editing_lesson: false,
             lesson_scroll_target: None,
             searches: Searches::default(),
             tab: InspectorTab::default(),
-            active_panel: ActivePanel::Diagram,
+            shows_code: true,
             mode,
             presenter_overlay: PresenterOverlay::None,
             selection: Selection::Nothing,
@@ -430,7 +436,7 @@ impl Component for App {
             msg @ (Msg::HostRequest(_)
             | Msg::SetMode(_)
             | Msg::SelectTab(_)
-            | Msg::Navigate(..)
+            | Msg::ShowCode(_)
             | Msg::UrlChanged) => self.handle_when_loaded(ctx, msg),
             Msg::WriteUrl => {
                 self.handle_when_loaded(ctx, msg);
@@ -445,7 +451,10 @@ impl Component for App {
             .filter(|_| !self.url_options.is_figure)
             .map(|rest| rest.view)
             .or(loaded_player().map(|player| player.view));
-        view.map_or_else(|| self.view_narrated(ctx, None, None), |view| view(self, ctx))
+        match view {
+            Some(view) => view(self, ctx),
+            None => self.view_page(ctx, self.view_header(), self.view_stage(StagePanels::default())),
+        }
     }
 
     fn rendered(&mut self, ctx: &Context<Self>, first: bool) {
@@ -466,26 +475,28 @@ impl App {
         PanelProps { host: self.host.clone(), version: self.render_version, lang: self.host.lang() }
     }
 
+    /// Returns the props of the panels that do not follow the playhead.
+    fn column_props(&self) -> PanelProps {
+        PanelProps { version: self.column.0, ..self.panel_props() }
+    }
+
     fn view_header(&self) -> Html {
         let PanelCallbacks { set_mode: on_mode, set_lang: on_lang, toggle_overlay: on_veil, .. } =
             &self.callbacks;
         let rest = rest::full_page_functions().map(|rest| (rest.view_header_items)(self));
-        html! { <Header panel={self.panel_props()} mode={self.mode} {on_mode} {on_lang} {on_veil} {rest} /> }
+        html! { <Header panel={self.column_props()} mode={self.mode} {on_mode} {on_lang} {on_veil} {rest} /> }
     }
 
-    /// Renders the narrated view. `top` replaces the header in an embed, and `side` is an optional side panel.
-    fn view_narrated(&self, ctx: &Context<Self>, top: Option<Html>, side: Option<Html>) -> Html {
-        let main = narrated::render_watch_view(self);
-        self.view_page(ctx, top.unwrap_or_else(|| self.view_header()), main, side)
-    }
-
-    fn view_page(&self, ctx: &Context<Self>, top: Html, main: Html, side: Option<Html>) -> Html {
+    /// Renders the page around `main`. `top` is the header, or an embed's toolbar.
+    fn view_page(&self, ctx: &Context<Self>, top: Html, main: Html) -> Html {
         let slide = self.url_options.is_slide.then_some("slide");
+        let (recorded, events) = self.host.read(|session| {
+            (session.plays_recording().then_some("recorded"), session.run().trace().events().to_string())
+        });
         html! {
-            <div class={classes!("page", "watch", self.mode.name(), slide)} data-trace={self.trace_digest()}>
+            <div class={classes!("page", "watch", self.mode.name(), slide, recorded)} data-trace={self.trace_digest()} data-events={events}>
                 { top }
                 { main }
-                { for side }
                 { self.view_overlays(ctx) }
             </div>
         }

@@ -6,7 +6,8 @@ use crate::platform::files;
 use crate::words::{self, localize};
 use quorate::class::is_class_list;
 use quorate::history::recording::is_recording;
-use quorate::scenario::{DOCUMENT_MAX, InputError, from_json_with_any_state, too_large};
+use quorate::model::Time;
+use quorate::scenario::{DOCUMENT_MAX, InputError, Scenario, from_json_with_any_state, too_large};
 use quorate::session::Open;
 use quorate::survive::is_cluster;
 use quorate::task::is_history;
@@ -65,6 +66,13 @@ async fn open_file(host: &Host, file: &web_sys::File) -> Result<(), String> {
         class::open_class_list(host, name, decoded);
     } else if bytes <= DOCUMENT_MAX || bytes <= CLUSTER_FILE_MAX && is_cluster(head) {
         match from_json_with_any_state(text) {
+            Ok(saved) if saved.opens_live && !saved.has_script() => {
+                let at = saved.start;
+                host.perform(Open::Live(
+                    Box::new(Scenario { opens_live: false, start: Time(0), ..saved }),
+                    Some(at),
+                ));
+            }
             Ok(scenario) => host.perform(Open::Scenario(Box::new(scenario), None)),
             Err(_) if is_cluster(text) => drop(crate::survive::import(host, text)),
             Err(_) if is_history(text) => host.check_history_file(files::utf8_file(&name, text)),

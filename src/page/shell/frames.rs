@@ -9,7 +9,9 @@
 use crate::host::Host;
 use crate::platform::dom;
 use gloo_render::{AnimationFrame, request_animation_frame};
+use quorate::model::Lang;
 use quorate::session::Session;
+use quorate::status::LiveStatus;
 use yew::Callback;
 
 /// The wall-clock budget for computing in one frame.
@@ -83,5 +85,32 @@ impl FrameLoop {
             (self.panels_rendered_at, self.panels_dirty, self.needs_normal_render_rate) = (now, false, false);
         }
         renders
+    }
+}
+
+/// Everything in the column and the header that playback can change. They are not rendered again while it stays the same.
+#[derive(PartialEq)]
+pub(super) struct ColumnInputs {
+    status: Option<LiveStatus>,
+    /// The narration's step, and whether the playhead has left it.
+    narration: (usize, bool),
+    /// How many faults, repairs, changes and manual actions lie behind the playhead.
+    actions: usize,
+    is_computed: bool,
+    is_playing_to_goal: bool,
+}
+
+impl ColumnInputs {
+    /// Returns `None` unless the run is playing. A paused run has few renders, and any of them may change anything.
+    pub(super) fn during_playback(session: &Session, lang: Lang) -> Option<Self> {
+        let at = session.frame().at;
+        let is_past = || !session.is_live() && session.telling(lang).is_some_and(|own| own.stop.at < at);
+        session.playback().playing.then(|| Self {
+            status: session.status().cloned(),
+            narration: (session.narration_step_index(), is_past()),
+            actions: crate::sandbox::action_times(session).filter(|own| *own <= at).count(),
+            is_computed: session.is_live() || session.computing().is_none(),
+            is_playing_to_goal: session.is_playing_to_goal(),
+        })
     }
 }

@@ -7,9 +7,8 @@ use crate::host::mode::PageMode;
 use crate::host::{ClassroomDialog, DialogKind, PanelProps};
 use crate::sandbox;
 use crate::watch::PresenterOverlay;
-use crate::words::{self, intro_story_title, scenario_title};
+use crate::words::{self, scenario_title};
 use quorate::model::Lang;
-use quorate::scenario::Scenario;
 use quorate::session::Session;
 use yew::prelude::*;
 
@@ -46,11 +45,7 @@ pub(super) fn Header(props: &HeaderProps) -> Html {
     };
     let is_sandbox = host.read(sandbox::is_sandbox_open);
     let is_open = mode == PageMode::Details;
-    let (name, other) = match mode {
-        PageMode::Watch => (words::DETAILS, PageMode::Details),
-        PageMode::Details => (words::DETAILS, PageMode::Watch),
-        PageMode::Present => (words::PRESENT_END, PageMode::Watch),
-    };
+    let other = if is_open { PageMode::Watch } else { PageMode::Details };
     // An assignment is submitted instead of shared.
     let (share, shown) = if is_handout {
         (HAND_IN, DialogKind::Classroom(ClassroomDialog::HandIn))
@@ -77,18 +72,20 @@ pub(super) fn Header(props: &HeaderProps) -> Html {
                 { sandbox::render_tour_button(host, lang) }
                 { book::render_essay_link("btn quiet essay", lang) }
             }
-            if !is_sandbox {
+            // The buttons that come and go stand first, so that the others keep their places.
+            if mode == PageMode::Present {
+                <button class="btn quiet not-phone" type="button" onclick={props.on_veil.reform(|_| PresenterOverlay::QrCode)}>{ words::PRESENT_CODE.get(lang) }</button>
+                <button class="btn quiet" type="button" onclick={on_mode.reform(|_| PageMode::Watch)}>{ words::PRESENT_END.get(lang) }</button>
+            }
+            // The language can also be changed in the tools menu.
+            if is_sandbox {
+                <LangButton {lang} on_lang={&props.on_lang} />
+            } else {
                 <button class="btn quiet" type="button" onclick={to_sandbox}>{ words::SANDBOX.get(lang) }</button>
             }
             <button class="btn quiet" type="button" onclick={host.show_dialog_on_click(DialogKind::Gallery)}>{ words::SCENARIOS.get(lang) }</button>
             <Menu id={TOOLS_BUTTON_ID} name={words::TOOLS.get(lang)} class="btn quiet" {on_open}>{ tools }</Menu>
-            if mode == PageMode::Present {
-                <button class="btn quiet" type="button" onclick={props.on_veil.reform(|_| PresenterOverlay::QrCode)}>{ words::PRESENT_CODE.get(lang) }</button>
-            }
-            <button class="btn quiet" type="button" disabled={mode == PageMode::Watch && host.read(Session::has_invalid_starting_state)} aria-expanded={(mode != PageMode::Present).then(|| is_open.to_string())} onclick={on_mode.reform(move |_| other)}>{ name.get(lang) }</button>
-            // Outside the sandbox, the Sandbox button needs this space. The language can still be changed in the
-            // tools menu.
-            if is_sandbox { <LangButton {lang} on_lang={&props.on_lang} /> }
+            <button class="btn quiet" type="button" disabled={mode == PageMode::Watch && host.read(Session::has_invalid_starting_state)} aria-expanded={is_open.to_string()} onclick={on_mode.reform(move |_| other)}>{ words::DETAILS.get(lang) }</button>
             <button class="btn" type="button" onclick={host.show_dialog_on_click(shown)}>{ share.get(lang) }</button>
         </header>
     }
@@ -96,9 +93,8 @@ pub(super) fn Header(props: &HeaderProps) -> Html {
 
 /// Returns the title for the header. This is the lesson's title unless the lesson was edited outside a goal.
 fn header_title(session: &Session, lang: Lang) -> String {
-    let own = |lesson: &Scenario| Some(lesson.title.get(lang).to_owned()).filter(|title| !title.is_empty());
     let lesson = (!session.is_edited() || session.goal().is_some()).then_some(session.origin());
-    let lesson = lesson.and_then(|lesson| intro_story_title(lesson, lang).or_else(|| own(lesson)));
+    let lesson = lesson.map(|lesson| lesson.title.get(lang).to_owned()).filter(|title| !title.is_empty());
     let title = lesson.unwrap_or_else(|| scenario_title(session, lang));
     // Show who signed the assignment, because the link may come from another student.
     match session.opened().handout.as_ref().map_or("", |handout| &handout.student) {

@@ -43,6 +43,19 @@ fn is_scrolled_by(element: &web_sys::Element, key: &str) -> bool {
         }
 }
 
+/// Whether a key is one that a presenter's clicker sends, in Present mode. It steps wherever the focus is, except that
+/// a text field keeps its arrow keys. Sliders and nodes still have the up and down arrows.
+pub(crate) fn is_from_clicker(event: &KeyboardEvent) -> bool {
+    let is_step = match event.key().as_str() {
+        "PageDown" | "PageUp" => true,
+        "ArrowRight" | "ArrowLeft" => {
+            !dom::has_element(":is(input:not([type=checkbox], [type=range]), textarea):focus")
+        }
+        _ => false,
+    };
+    is_step && dom::has_element(".page.present") && !dom::has_element("dialog[open], .menu:popover-open")
+}
+
 /// Handles a key press. `veil` is the presenter's current overlay.
 pub(crate) fn on_key_down(
     host: &Host,
@@ -69,17 +82,23 @@ pub(crate) fn on_key_down(
         }
         return handle_undo_shortcut(host, &key, event);
     }
-    // A clicker still works after the teacher has typed a state.
-    let is_clicker = mode == PageMode::Present && key.starts_with("Page") && within(".state-main");
-    if within("input:not([type=checkbox]), textarea, select, [contenteditable]") && !is_clicker {
+    if is_from_clicker(event) {
+        return match (veil, key.as_str()) {
+            // While the diagram is covered, the clicker only uncovers it.
+            (PresenterOverlay::BlackScreen | PresenterOverlay::QrCode, _) => {
+                KeyOutcome::ToggleOverlay(PresenterOverlay::None)
+            }
+            (PresenterOverlay::None, "PageDown" | "ArrowRight") => advance_presentation(host),
+            (PresenterOverlay::None, _) => rewind_presentation(host),
+        };
+    }
+    if within("input:not([type=checkbox]), textarea, select, [contenteditable]") {
         return KeyOutcome::Ignored;
     }
     if target.as_ref().is_some_and(|target| is_scrolled_by(target, &key)) {
         return KeyOutcome::Ignored;
     }
-    // A clicker still works after the presenter has unfolded a part of a menu.
-    let target_uses_arrows =
-        within("[role=tab], [role=slider]") || mode != PageMode::Present && within("summary");
+    let target_uses_arrows = within("[role=tab], [role=slider], summary");
     let target_uses_space = within("button, a, summary, input, [role=button], [role=switch]");
     let is_narrated = mode != PageMode::Details && !host.read(Session::is_live);
     let is_detour = mode != PageMode::Details && host.read(|session| session.interrupted_lesson().is_some());
@@ -93,16 +112,6 @@ pub(crate) fn on_key_down(
         "1" => KeyOutcome::SetMode(PageMode::Watch),
         "2" => KeyOutcome::SetMode(PageMode::Details),
         "3" => KeyOutcome::SetMode(PageMode::Present),
-        // These keys come from a presenter's clicker. While the diagram is covered, they only uncover it.
-        "PageDown" | "PageUp" | "ArrowRight" | "ArrowLeft" if veil != PresenterOverlay::None => {
-            KeyOutcome::ToggleOverlay(PresenterOverlay::None)
-        }
-        "PageDown" | "ArrowRight" if mode == PageMode::Present && !target_uses_arrows => {
-            advance_presentation(host)
-        }
-        "PageUp" | "ArrowLeft" if mode == PageMode::Present && !target_uses_arrows => {
-            rewind_presentation(host)
-        }
         "PageDown" if is_narrated => perform(host, Playback::Tell(1)),
         "PageUp" if is_narrated => perform(host, Playback::Tell(-1)),
         "." | "b" if mode == PageMode::Present => KeyOutcome::ToggleOverlay(PresenterOverlay::BlackScreen),
@@ -167,6 +176,8 @@ fn advance_presentation(host: &Host) -> KeyOutcome {
     }
     if host.read(|session| session.is_live() && session.is_presented()) {
         host.perform(Lesson::NextStep);
+        // Enter then returns to the interrupted lesson.
+        dom::focus("#to-lesson");
         return KeyOutcome::Handled;
     }
     // The selection belongs to the previous sentence.

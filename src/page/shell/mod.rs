@@ -7,7 +7,6 @@ mod files;
 mod frames;
 pub(crate) mod header;
 pub(crate) mod keys;
-pub(crate) mod nav;
 pub(crate) mod opening;
 mod review;
 mod status;

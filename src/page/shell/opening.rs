@@ -135,7 +135,8 @@ pub(crate) fn original_error_message(lang: Lang) -> Option<String> {
 /// Returns the command that resumes the goal attempt or solution recording named in a URL fragment.
 pub(crate) fn resume_goal_action(fragment: &str) -> Option<Lesson> {
     let story_step = |name| fragment_field(fragment, name).filter(|_| !is_live_link(fragment))?.parse().ok();
-    story_step("goal").map(Lesson::Try).or_else(|| story_step("record").map(Lesson::RecordOn))
+    let resume = if fragment_field(fragment, "own").is_some() { Lesson::TryOwn } else { Lesson::Try };
+    story_step("goal").map(resume).or_else(|| story_step("record").map(Lesson::RecordOn))
 }
 
 /// Returns whether a scenario or its original needs the JavaScript interpreter and it has not loaded yet.

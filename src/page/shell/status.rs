@@ -1,39 +1,37 @@
 //! The status area of the header. It shows background searches and, in the Details view, the progress, the verdict
-//! and the undo, redo and revert buttons.
+//! and the button that reverts the edits.
 
-use crate::controls::icons::{Icon, icon};
 use crate::dialogs::search::SearchChip;
 use crate::host::searches::Searches;
 use crate::host::{DialogKind, PanelProps};
 use crate::inspector::VerdictButton;
 use crate::words::{self, localize};
-use quorate::model::{Lang, Text};
+use quorate::model::Lang;
 use quorate::session::{History, Session};
 use yew::prelude::*;
 
-pub(super) fn render_status(panel: &PanelProps, searches: &Searches) -> Html {
+#[derive(PartialEq, Properties)]
+pub(super) struct HeaderStatusProps {
+    pub(super) panel: PanelProps,
+    pub(super) searches: Searches,
+}
+
+#[component]
+pub(super) fn HeaderStatus(HeaderStatusProps { panel, searches }: &HeaderStatusProps) -> Html {
     let (host, lang) = (&panel.host, panel.lang);
     let on_show = {
         let host = host.clone();
         move |kind| host.show_dialog(DialogKind::Search(kind))
     };
-    let act = |command: History| host.perform_on_click(command.into());
-    let small = |which: Icon, name: Text, command: History, is_enabled: bool| {
-        let name = name.get(lang);
-        html! { <button class="btn quiet icon-only not-phone" type="button" disabled={!is_enabled} aria-label={name} title={name} onclick={act(command)}>{ icon(which) }</button> }
-    };
-    let (is_edited, (undo, redo)) = host.read(|session| (session.is_edited(), session.can_undo_redo()));
     html! {
         <>
             <span class="search-slot"><SearchChip {lang} searches={searches.clone()} {on_show} /></span>
             if !host.is_narrated() {
                 <span class="computing-slot" role="status">{ host.read(|session| render_progress(session, lang)) }</span>
-                <span class="not-phone">if is_edited {
-                    <button class="pill edited" type="button" title={words::EDITED_HELP.get(lang)} onclick={act(History::Revert)}>{ words::EDITED.get(lang) }</button>
+                <span class="not-phone">if host.read(Session::is_edited) {
+                    <button class="pill edited" type="button" title={words::EDITED_HELP.get(lang)} onclick={host.perform_on_click(History::Revert.into())}>{ words::EDITED.get(lang) }</button>
                 }</span>
                 <span class="checks-slot"><VerdictButton ..panel.clone() /></span>
-                { small(Icon::Undo, words::UNDO, History::Undo, undo) }
-                <span class="redo not-phone">{ small(Icon::Redo, words::REDO, History::Redo, redo) }</span>
             }
         </>
     }

@@ -18,7 +18,7 @@ pub(super) struct ToolsMenuProps {
     pub(super) has_book: bool,
     /// Whether the run is simulated rather than recorded.
     pub(super) is_simulated: bool,
-    /// Whether undo, redo and revert are available. The header itself shows these buttons only in a wide Details view.
+    /// Whether undo, redo and revert are available.
     pub(super) can_go_back: [bool; 3],
     pub(super) on_mode: Callback<PageMode>,
     pub(super) on_lang: Callback<Lang>,
@@ -54,12 +54,12 @@ pub(super) fn ToolsMenu(props: &ToolsMenuProps) -> Html {
     let search = if props.is_simulated { SearchKind::FindCounterexample } else { SearchKind::CheckHistory };
     html! {
         <>
-            <div class={(!host.is_narrated()).then_some("phone-only")}>{ for back }</div>
+            <div>{ for back }</div>
             <div>
                 { dialog(words::ANALYSES, DialogKind::Search(search)) }
                 { crate::sandbox::render_state_button(host, lang) }
                 { item(words::MODE_PRESENT, props.on_mode.reform(|_| PageMode::Present)) }
-                { dialog(words::lesson::LESSON, DialogKind::LessonEditor) }
+                { dialog(words::lesson::WRITE_A_LESSON, DialogKind::LessonEditor) }
             </div>
             <div>
                 if props.has_book {

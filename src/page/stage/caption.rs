@@ -43,8 +43,11 @@ impl CaptionState {
         let lab = run_on_side(session, side);
         let (frame, playing) = (lab.frame(), session.playback().playing);
         let now = dom::now_ms();
+        // On the stage, the column has the story. An embedded diagram has to tell it itself.
+        let tells_story = host.is_embedded() && host.page().url_options().view.is_some();
         let fresh = self.is_unplayed(session, side);
         let narrated = playing
+            && tells_story
             && session.playback().speed == Speed::Auto
             && side == session.focus()
             && !session.is_live();
@@ -71,10 +74,7 @@ impl CaptionState {
         {
             return false;
         }
-        let kept = host.saved_caption(session).filter(|_| session.lab(Side::Second).is_none());
-        let next = if let Some(kept) = kept {
-            kept
-        } else if fresh && !text.is_empty() {
+        let next = if fresh && !text.is_empty() {
             let small = if beside { "" } else { scenario.title.get(lang) };
             Caption {
                 text: scenario.mark_as_authored(text),

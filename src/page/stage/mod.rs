@@ -19,7 +19,7 @@ use crate::canvas::surface::{ElementSize, use_size};
 use crate::canvas::words;
 use crate::controls::GestureIdTracker;
 
-use crate::host::{ContextMenuAnchor, Host, PanelProps, SequenceProps, TopologyGesture};
+use crate::host::{ContextMenuAnchor, Host, SequenceProps, TopologyGesture};
 use crate::platform::dom;
 use diagram_state::DiagramState;
 pub(crate) use diagram_state::{counted_nodes, uses_weights};
@@ -271,8 +271,9 @@ pub(crate) fn ClusterDiagram(props: &ClusterDiagramProps) -> Html {
     use_resume_on_close(host, open.is_some());
     let menu = area.and_then(|area| context_menu(props, &live, &open, area, (width, height), &on_deed));
     let is_annotated = host.read(|session| live.borrow().is_annotated(session));
-    // A live run has a line for its round. Elsewhere, the round takes the place of a hint, unless a story is playing.
-    let has_round_line = told && host.read(Session::is_live);
+    // The sandbox has a line for its round. Elsewhere, the round takes the place of a hint, unless a story is playing.
+    let has_round_line =
+        told && host.read(|session| session.is_live() && session.interrupted_lesson().is_none());
     let round = live
         .borrow()
         .round
@@ -289,7 +290,6 @@ pub(crate) fn ClusterDiagram(props: &ClusterDiagramProps) -> Html {
         &live,
         lang,
         round.clone().filter(|_| !(has_round_line || is_annotated || is_fresh || told && is_playing)),
-        is_fresh && told && host.read(|session| session.what_changed_for_headline().is_none()),
     );
     let sequence = sequence_view(props, &live, (width, height));
     let live = live.borrow();
@@ -345,7 +345,7 @@ pub(crate) fn ClusterDiagram(props: &ClusterDiagramProps) -> Html {
                 </div>
                 <div>{ for sequence }</div>
                 { spoken }
-                if is_fresh && side == Side::First && !told && is_scene { { play_button(host, lang) } }
+                if is_fresh && side == Side::First && !told && is_scene && host.is_embedded() { { play_button(host, lang) } }
                 <div class="pic-over">{ for menu }</div>
             </div>
             if has_round_line && is_scene { <p class="pic-round">{ round }</p> }
@@ -356,7 +356,6 @@ pub(crate) fn ClusterDiagram(props: &ClusterDiagramProps) -> Html {
                 </div>
             }
             if !told { { host.read(|session| live.caption.view(host, session, side, is_fresh, lang, closing_sentence(host, session, &live, lang))) } }
-            if !told { { host.render_goal(&PanelProps { host: host.clone(), version: props.version, lang }, true) } }
         </div>
     }
 }

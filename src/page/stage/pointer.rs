@@ -123,26 +123,24 @@ impl GestureTracker {
             let _ =
                 self.container.cast::<Element>().map(|field| field.set_pointer_capture(event.pointer_id()));
         }
-        let class =
-            if self.node_move_for_drag(from, to).is_some() { "pic-guide carried" } else { "pic-guide" };
+        let class = if self.carried_node(from, to).is_some() { "pic-guide carried" } else { "pic-guide" };
         self.draw_guide_line(class, self.has_dragged.get().then_some((from, to)));
     }
 
-    /// Returns the node move that a drag performs, or `None` if the drag is a swipe. If there are no sites yet, a
-    /// node can only be dropped onto another node.
-    fn node_move_for_drag(&self, from: Point, to: Point) -> Option<TopologyGesture> {
+    /// Returns the node that a drag carries and the site under the pointer, or `None` if the drag is a swipe. Without
+    /// sites, only a drag between two nodes is no swipe.
+    fn carried_node(&self, from: Point, to: Point) -> Option<(NodeId, Option<usize>)> {
         let DiagramHandlers { host, state, .. } = &self.handlers;
-        let (may, has_sites) =
-            host.read(|session| (session.may_rename(), !session.scenario().sites.is_empty()));
         let stage = &state.borrow().diagram;
-        let (TapTarget::Node(node), onto) =
-            (stage.node_or_site_at(from).filter(|_| may)?, stage.node_or_site_at(to))
-        else {
-            return None;
-        };
-        let is_on_other = matches!(onto, Some(TapTarget::Node(other)) if other != node);
-        (is_on_other || has_sites && onto != Some(TapTarget::Node(node)))
-            .then_some(TopologyGesture::MoveNode(node, onto))
+        let TapTarget::Node(node) = stage.node_or_site_at(from)? else { return None };
+        host.read(|session| {
+            let (sites, onto) = (&session.scenario().sites, stage.node_or_site_at(to));
+            let site = (0..sites.len()).find(|site| {
+                onto == Some(TapTarget::Site(*site))
+                    || sites[*site].nodes.iter().any(|other| onto == Some(TapTarget::Node(other)))
+            });
+            (onto.is_some() || !sites.is_empty()).then_some((node, site.filter(|_| session.may_rename())))
+        })
     }
 
     fn on_up(&self, event: &PointerEvent) {
@@ -153,9 +151,11 @@ impl GestureTracker {
             return;
         };
         let DiagramHandlers { host, state, menu_setter, .. } = &self.handlers;
-        if let Some(dropped) = self.node_move_for_drag(from, to) {
+        if let Some((node, site)) = self.carried_node(from, to) {
             menu_setter.set(None);
-            return host.apply_topology_gesture(dropped);
+            return site
+                .into_iter()
+                .for_each(|site| host.apply_topology_gesture(TopologyGesture::MoveNode(node, site)));
         }
         let (side, one, other) = {
             let state = state.borrow();

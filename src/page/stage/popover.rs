@@ -4,20 +4,17 @@ use super::menu_actions::{MenuAction, MenuBuilder};
 use super::{byzantine_menu, sites};
 use crate::canvas::words;
 use crate::controls::TextBox;
-use crate::controls::stepper::render_stepper;
 use crate::controls::terms::render_with_tooltips;
 use crate::host::{ContextMenuAnchor, Host};
 use crate::platform::dom;
 use crate::words::{WHY_WAITS, localize};
 use quorate::draw::TapTarget;
 use quorate::model::{Lang, NodeId, NodeSet, Text};
-use quorate::quorum::WEIGHT_MAX;
-use quorate::scenario::Parameter;
-use quorate::session::{Command, DisplayedRun, Edit, FaultEdit, Session};
+use quorate::session::{DisplayedRun, Edit, FaultEdit, Session};
 use quorate::sim::{FaultKind, Health, NodeFrame, Shutdown};
 use quorate::tell::ExplanationTopic;
 use quorate::view::sequence::{MessageDetails, describe_event_rules};
-use quorate::view::{names, node_details, weights_matter};
+use quorate::view::{names, node_details};
 use wasm_bindgen::JsCast as _;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
@@ -78,7 +75,6 @@ pub(crate) fn render_menu(host: &Host, place: &ContextMenuAnchor) -> Html {
             <small>{ host.apply_names(&subtitle) }</small>
             { details.clone().filter(|_| node.is_none()) }
             <div class="pic-popover-list">{ for buttons(false) }</div>
-            { node.and_then(|node| render_weight_stepper(host, node, lang)) }
             { node.and_then(|node| render_link_buttons(host, place, node, lang)) }
             { details.filter(|_| node.is_some()) }
             { placed }
@@ -276,30 +272,6 @@ fn render_shutdown_buttons(host: &Host, place: &ContextMenuAnchor, node: NodeId,
         html! { <button class="btn" type="button" {onclick}>{ text.get(lang) }</button> }
     });
     may.then(|| html! { <div class="pic-popover-list">{ for buttons }</div> })
-}
-
-/// Buttons to change a node's weight by one, which changes the run and possibly the node's role.
-fn render_weight_stepper(host: &Host, node: NodeId, lang: Lang) -> Option<Html> {
-    let votes = host.read(|session| {
-        // The votes and names of a real cluster are set beside its table.
-        let may = session.may_edit("weights")
-            && session.scenario().cluster.is_none()
-            && !session.run().spec().phases.is_empty()
-            && weights_matter(session.run().spec(), session.focused().layout());
-        session.scenario_for(Parameter::Weight(node)).weights.get(node.index()).copied().filter(|_| may)
-    })?;
-    let [name, fewer, more] = host.weight_control_labels(node, lang);
-    let host = host.clone();
-    let on_step = Callback::from(move |by: i32| {
-        host.perform(Edit::Adjust(Parameter::Weight(node), by.into()));
-        host.perform(Command::Explain(ExplanationTopic::Node(node)));
-    });
-    Some(html! {
-        <div class="pic-votes" role="group" aria-label={name}>
-            <span aria-hidden="true">{ words::VOTES.get(lang) }</span>
-            { render_stepper(votes.into(), 0..=WEIGHT_MAX.into(), [fewer, more], &on_step) }
-        </div>
-    })
 }
 
 /// Renders buttons that open the menus of a node's links, which the keyboard cannot reach in the diagram.

@@ -5,7 +5,6 @@ use super::request_chart::RequestChart;
 use crate::controls::icons::{Icon, icon};
 use crate::controls::{Picker, TextBox};
 use crate::host::{Host, PanelProps};
-use crate::platform::dom;
 use crate::words::{compare as texts, format_time, localize};
 use quorate::catalogue::PROTOCOLS;
 use quorate::model::{Lang, Time};
@@ -29,13 +28,11 @@ pub(crate) fn RunDiagrams(RunDiagramsProps { panel: props, has_logs_beside }: &R
     let (version, lang) = (*version, *lang);
     let two = host.read(|session| session.lab(Side::Second).is_some());
     if !two {
-        // The Details view has its own votes bar. However, a phone shows it on another panel, and the code editor
-        // may replace it.
-        let has_script = host.read(|session| session.scenario().has_script());
-        let has_votes =
-            has_logs_beside.is_some() && !has_script && dom::matches_media_query("(min-width: 761px)");
-        let has_logs_beside = has_logs_beside.unwrap_or_default();
-        return html! { <div class="labs"><ClusterDiagram key="first" host={host.clone()} {version} {lang} {has_votes} {has_logs_beside} /></div> };
+        // Only an embedded diagram is not on the stage, which has the votes and the menus.
+        let menus =
+            has_logs_beside.map(|_| crate::sandbox::render_cluster_pickers(host, lang).unwrap_or_default());
+        let (has_votes, has_logs_beside) = (menus.is_some(), has_logs_beside.unwrap_or_default());
+        return html! { <div class="labs"><ClusterDiagram key="first" host={host.clone()} {version} {lang} {has_votes} {has_logs_beside} {menus} /></div> };
     }
     let lab = |side: Side, key: &'static str| {
         let (name, looked_at) = host.read(|session| (run_name(session, side, lang), session.focus() == side));
@@ -43,7 +40,7 @@ pub(crate) fn RunDiagrams(RunDiagramsProps { panel: props, has_logs_beside }: &R
         html! {
             <section {key} class={classes!("lab", looked_at.then_some("looked-at"))} aria-label={label}>
                 { render_heading(props, side, &name, looked_at) }
-                <ClusterDiagram host={host.clone()} {version} {lang} {side} />
+                <ClusterDiagram host={host.clone()} {version} {lang} {side} has_votes={has_logs_beside.is_some()} />
             </section>
         }
     };

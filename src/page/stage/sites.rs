@@ -5,7 +5,6 @@ use crate::canvas::words;
 use crate::controls::{NumberBox, TextBox, TimeInput};
 use crate::host::Host;
 use crate::words::localize;
-use quorate::draw::TapTarget;
 use quorate::model::{Lang, NodeId, NodeSet, Span, Text};
 use quorate::scenario::PRIORITY_MAX;
 use quorate::session::{Session, TopologyEdit};
@@ -13,21 +12,11 @@ use quorate::sim::DELAY_MAX;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// Moves a node to the site on which it was dropped. Dropping it on empty space, or on a node that has no site,
-/// creates a new site.
-pub(crate) fn on_node_dropped(host: &Host, node: NodeId, onto: Option<TapTarget>) {
-    let change = host.read(|session| {
-        let (sites, mut nodes) = (&session.scenario().sites, NodeSet::only(node));
-        let mut site = None;
-        if let Some(TapTarget::Site(place)) = onto {
-            site = sites.get(place);
-        } else if let Some(TapTarget::Node(other)) = onto {
-            site = sites.iter().find(|site| site.nodes.contains(other));
-            nodes.insert(other);
-        }
-        TopologyEdit::Put(nodes, site.map_or_else(|| session.new_site(host.lang()), |site| site.name.clone()))
-    });
-    host.perform(change);
+/// Moves a node to the site with the index `site`.
+pub(crate) fn on_node_dropped(host: &Host, node: NodeId, site: usize) {
+    if let Some(name) = host.read(|session| Some(session.scenario().sites.get(site)?.name.clone())) {
+        host.perform(TopologyEdit::Put(NodeSet::only(node), name));
+    }
 }
 
 fn render_field(label: Text, lang: Lang, control: Html) -> Html {

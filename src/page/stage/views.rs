@@ -1,4 +1,4 @@
-//! The bar below the diagram, with the view switcher and the controls of the current view.
+//! The diagram's bar, with the one hint, the view switcher and the controls of the current view.
 
 use super::diagram_state::{DiagramState, run_on_side};
 use crate::canvas::words;
@@ -9,7 +9,7 @@ use crate::words::localize;
 use quorate::draw::Clocks;
 use quorate::model::{Lang, Text};
 use quorate::scenario::{Parameter, View};
-use quorate::session::{Playback, Side};
+use quorate::session::{Playback, Session, Side};
 use std::cell::RefCell;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -25,14 +25,28 @@ const LOGICAL_CLOCK_OPTIONS: [(Clocks, Text); 3] = [
     (Clocks::Vector, words::CLOCKS_VECTOR),
 ];
 
-/// Renders the view switcher bar below the diagram. It is left empty if `is_hidden`, which is the case before a
-/// story begins. A `round` replaces the longer hint.
+/// Returns the long and the short form of the one hint on how to change the run. A story has none until it shows its
+/// controls.
+fn editing_hint(host: &Host, session: &Session) -> Option<[Text; 2]> {
+    let has_faults = session.scenario().faults.iter().any(|fault| fault.enabled);
+    match () {
+        () if !host.shows_controls(session) => None,
+        () if !session.may_edit("faults") => {
+            (session.may_edit("weights") && host.is_narrated()).then_some([words::HOW_VOTES; 2])
+        }
+        () if has_faults && host.is_narrated() && !session.are_actions_live() => {
+            Some([words::HOW_FAULTS, words::HOW_FAULTS_SHORT])
+        }
+        () => Some([words::HOW, words::HOW_SHORT]),
+    }
+}
+
+/// Renders the contents of the diagram's bar. A `round` replaces the longer hint.
 pub(super) fn render_view_bar(
     host: &Host,
     state: &Rc<RefCell<DiagramState>>,
     lang: Lang,
     round: Option<Html>,
-    is_hidden: bool,
 ) -> Html {
     let (view, clocks) = (state.borrow().view, state.borrow().clocks);
     let tabs = VIEW_TABS.map(|(own, text)| {
@@ -59,23 +73,15 @@ pub(super) fn render_view_bar(
                 .then(|| render_threshold_steppers(host, state.borrow().side, lang));
             (Some([words::HOW_QUORUMS, words::HOW_QUORUMS_SHORT]), needs.unwrap_or_default())
         }
-        View::Scene => (
-            host.read(|session| {
-                match session.scenario().sites.is_empty() || !session.may_rename() || session.is_live() {
-                    true => session.may_edit("faults").then_some([words::HOW, words::HOW_SHORT]),
-                    false => Some([words::HOW_SITES, words::HOW_SITES_SHORT]),
-                }
-            }),
-            Html::default(),
-        ),
+        View::Scene => (host.read(|session| editing_hint(host, session)), Html::default()),
     };
     let [long, short] = hint.map(|hint| hint.map(|text| text.get(lang))).unwrap_or_default();
     html! {
-        if !is_hidden {
+        <>
             <p class={classes!("pic-how", round.is_some().then_some("round"))}><span>{ round.unwrap_or_else(|| long.into()) }</span><span>{ short }</span></p>
             { controls }
             <div class="pic-views" role="group" aria-label={words::VIEW.get(lang)}>{ for tabs }</div>
-        }
+        </>
     }
 }
 

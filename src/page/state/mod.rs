@@ -123,7 +123,7 @@ pub(crate) fn StateEditor(props: &PanelProps) -> Html {
                 <p class="state-error" role="alert">{ (*error).clone() }</p>
             </section>
             { answers::render_panel(&editor) }
-            if editor.may_edit("weights") { <VotesPanel ..props.clone() /> }
+            if editor.may_edit("weights") { <VotesPanel panel={props.clone()} column={props.clone()} /> }
         </main>
     }
 }

@@ -248,6 +248,6 @@ pub(super) fn layout_fault_bars(
 
 /// Removes the focused item from the timeline and moves the focus to the playhead.
 pub(super) fn remove_focused_item(host: &Host, edit: impl Into<Command>) {
-    crate::platform::dom::focus(".glance-scrub, .pic-head");
+    crate::platform::dom::focus(".glance-scrub");
     host.perform(edit);
 }

@@ -73,7 +73,7 @@ pub(crate) fn describe_manual_action(host: &Host, action: &ManualAction, spec: &
             localize(words::HAND_PUT_OFF, lang, &values)
         }
         ManualAction::Propose { node, op, at: when } => {
-            let op = if super::compact::is_next_write(action) {
+            let op = if super::is_next_write(action) {
                 text!("the next write").get(lang).to_owned()
             } else {
                 op.to_string()

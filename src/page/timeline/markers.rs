@@ -1,8 +1,8 @@
 //! Timeline markers for manual actions, which can be moved and removed with a pointer or the keyboard. This module
 //! is loaded lazily.
 
-use super::compact::is_next_write;
 use super::faults::remove_focused_item;
+use super::is_next_write;
 use super::manual_actions::{describe_manual_action, resolve_action_targets};
 use crate::controls::GestureIdTracker;
 use crate::controls::handle::{ARROW_KEY_STEP_US, Drag, capture_pointer};

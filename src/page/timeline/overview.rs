@@ -1,33 +1,22 @@
 //! An overview bar of the whole run, shown below the lanes while they are zoomed in. Its thumb pans the visible
 //! range by pointer, touch or keyboard, without moving the playhead.
 
+use super::TimeAxis;
 use crate::canvas::words;
-use crate::host::Host;
+use crate::host::PanelProps;
 use crate::words::{format_time, localize};
 use quorate::draw::round;
-use quorate::model::{Lang, Time};
+use quorate::model::Time;
 use quorate::session::Session;
-use quorate::view::Lanes;
 use yew::prelude::*;
 
 const OVERVIEW_HEIGHT_PX: f64 = 18.0;
 /// The minimum width of the overview scrollbar's thumb, so that it stays easy to drag.
 const THUMB_WIDTH_PX_MIN: f64 = 16.0;
 
-#[derive(Clone, PartialEq, Properties)]
-pub(super) struct OverviewProps {
-    pub(super) host: Host,
-    pub(super) version: u32,
-    pub(super) lang: Lang,
-    pub(super) lanes: Lanes,
-    /// The length of the run, in µs.
-    pub(super) whole: f64,
-    pub(super) on_window: Callback<(f64, f64)>,
-}
-
 #[component]
-pub(super) fn Overview(props: &OverviewProps) -> Html {
-    let OverviewProps { host, lang, lanes, whole, on_window, .. } = props;
+pub(super) fn Overview(props: &TimeAxis) -> Html {
+    let TimeAxis { panel: PanelProps { host, lang, .. }, lanes, whole, on_range: on_window, .. } = props;
     let (lang, lanes, whole) = (*lang, *lanes, *whole);
     // The distance between the pointer and the start of the window while it is dragged, in µs.
     let grab_offset = use_mut_ref(|| None::<f64>);
@@ -46,6 +35,7 @@ pub(super) fn Overview(props: &OverviewProps) -> Html {
         let (grab_offset, on_window, time_at) = (grab_offset.clone(), on_window.clone(), time_at.clone());
         Callback::from(move |event: PointerEvent| {
             let Some((at, bar)) = time_at(&event).filter(|_| event.button() == 0) else { return };
+            event.stop_propagation();
             let _ = bar.set_pointer_capture(event.pointer_id());
             // A press outside the thumb centres the thumb on the pointer.
             let from = if lanes.shows(at) { lanes.from } else { lanes.panned_to(at - length / 2.0, whole).0 };
@@ -116,8 +106,8 @@ pub(super) fn Overview(props: &OverviewProps) -> Html {
 
 /// A button that scrolls to the playhead while it is off screen. It appears on the playhead's side.
 #[component]
-pub(super) fn ScrollToPlayheadButton(props: &OverviewProps) -> Html {
-    let OverviewProps { host, lang, lanes, whole, on_window, .. } = props;
+pub(super) fn ScrollToPlayheadButton(props: &TimeAxis) -> Html {
+    let TimeAxis { panel: PanelProps { host, lang, .. }, lanes, whole, on_range: on_window, .. } = props;
     let (lanes, whole) = (*lanes, *whole);
     let at: Time = host.read(|session: &Session| session.frame().at);
     let now = at.0 as f64;

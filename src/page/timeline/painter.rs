@@ -1,4 +1,4 @@
-//! Paints the timeline's lanes and playhead in each animation frame, outside Yew.
+//! Paints the timeline's lanes in each animation frame, outside Yew.
 
 use crate::canvas::brush::CanvasPen;
 use crate::canvas::palette::Palette;
@@ -16,28 +16,24 @@ use yew::NodeRef;
 const AUTO_SCROLL_TRIGGER_FRACTION: f64 = 0.9;
 /// The playhead's position after scrolling, as a fraction of the visible range.
 const AUTO_SCROLL_TARGET_FRACTION: f64 = 0.12;
-/// A position at which the playhead is invisible, in px.
-const OFF_SCREEN_X_PX: f64 = -40.0;
 
 /// The timeline's painting state, which persists between frames.
 #[derive(Default)]
 pub(super) struct LanePainter {
     pub(super) canvas: NodeRef,
     pub(super) theme_colour_probe: NodeRef,
-    pub(super) playhead: NodeRef,
     pub(super) future_overlay: NodeRef,
-    pub(super) lang: Lang,
-    pub(super) lanes: Option<Lanes>,
+    lang: Lang,
+    lanes: Option<Lanes>,
     /// The start and end of the visible time range in µs, or `None` if the whole run is visible.
-    pub(super) visible_range: Option<(f64, f64)>,
-    pub(super) palette: Palette,
+    visible_range: Option<(f64, f64)>,
+    palette: Palette,
     surface: Option<CanvasSurface>,
     history: LaneHistory,
     /// Whether more frames are needed to finish reading a long run's trace.
     pub(super) needs_more_frames: bool,
     arrows: Vec<Arrow>,
     last_paint_inputs: Option<PaintInputs>,
-    playhead_x: f64,
     auto_scroll: AutoScrollState,
 }
 
@@ -61,7 +57,14 @@ struct PaintInputs {
 }
 
 impl LanePainter {
-    /// Repaints the node lanes if they have changed, and moves the playhead. Returns a new visible time range
+    /// Sets the layout and the language, and rereads the colours.
+    pub(super) fn reset(&mut self, lanes: Lanes, is_zoomed: bool, lang: Lang) {
+        (self.lanes, self.lang) = (Some(lanes), lang);
+        self.visible_range = is_zoomed.then_some((lanes.from, lanes.until));
+        self.palette.invalidate();
+    }
+
+    /// Repaints the node lanes if they have changed, and dims the future. Returns a new visible time range
     /// (start and end in µs) if the view must scroll to follow the playhead.
     pub(super) fn paint(&mut self, session: &Session) -> Option<(f64, f64)> {
         let lanes = self.lanes?;
@@ -105,27 +108,9 @@ impl LanePainter {
             canvas.restore();
             self.last_paint_inputs = Some(inputs);
         }
-        self.move_playhead(&lanes, session.frame().at);
+        let x = lanes.x(session.frame().at).clamp(lanes.left, lanes.width);
+        dom::set_css_property(&self.future_overlay, "transform", &format!("translateX({x:.1}px)"));
         self.follow_playhead(session, &lanes)
-    }
-
-    /// Moves the playhead and the overlay that dims the future. If the playhead is outside the visible range, it is
-    /// hidden and the overlay starts at the nearer edge.
-    fn move_playhead(&mut self, lanes: &Lanes, at: Time) {
-        let x = lanes.x(at);
-        if (self.playhead_x - x).abs() < 0.02 {
-            return;
-        }
-        self.playhead_x = x;
-        let shift = |x: f64| format!("translateX({x:.2}px)");
-        let head = if lanes.shows(at.0 as f64) { x } else { OFF_SCREEN_X_PX };
-        dom::set_css_property(&self.playhead, "transform", &shift(head));
-        dom::set_css_property(&self.future_overlay, "transform", &shift(x.clamp(lanes.left, lanes.width)));
-    }
-
-    /// Invalidates the cached playhead position after its element has been recreated.
-    pub(super) fn invalidate_playhead(&mut self) {
-        self.playhead_x = f64::MIN;
     }
 
     /// Returns a new visible range if the view must scroll to follow the playhead. If the user has scrolled away,
@@ -153,17 +138,14 @@ impl LanePainter {
         (next != (lanes.from, lanes.until)).then_some(next)
     }
 
-    /// Returns the time to seek to for a click, snapping to a nearby decision marker.
-    pub(super) fn time_at(&self, x: f64, y: f64, end: Time) -> Time {
-        let Some(lanes) = &self.lanes else { return Time(0) };
+    /// Returns the time of the decision marker at a point.
+    pub(super) fn decision_at(&self, x: f64, y: f64) -> Option<Time> {
+        let lanes = self.lanes.as_ref()?;
         let near = |mark: &&quorate::view::DecisionMarker| {
             let (at_x, at_y) = decision_marker_position(lanes, mark);
             (at_x - x).abs() <= 5.0 && y <= at_y + 1.0 && y >= at_y - 9.0
         };
-        match self.history.decided(lanes.begin(), lanes.end()).iter().find(near) {
-            Some(mark) => mark.at,
-            None => lanes.time(x).min(end),
-        }
+        self.history.decided(lanes.begin(), lanes.end()).iter().find(near).map(|mark| mark.at)
     }
 
     /// Describes what is at a point: `412.3 ms · S1 · leader · term 2`.

@@ -1,11 +1,11 @@
-//! Shows the status of a story's goal, and the tools for the edits that the goal allows.
+//! The card of a story's goal: its status, its hint, and feedback on the reader's attempt.
 
 use crate::host::mode::PageMode;
 use crate::host::student::{self, RecordedResult};
-use crate::host::{DialogKind, PanelProps, storage};
+use crate::host::{DialogKind, GoalProps, PanelProps, storage};
 use crate::words::{self, field_label, localize};
 use quorate::model::{Lang, Text};
-use quorate::session::{GoalProgress, History, Lesson, Playback, Session};
+use quorate::session::{GoalProgress, History, Lesson, Session};
 use yew::prelude::*;
 
 /// Returns a localised list of the scenario fields that the goal lets the user edit.
@@ -15,26 +15,12 @@ pub(crate) fn describe_editable_fields(session: &Session, lang: Lang) -> String 
     words.join(lang.marks().list)
 }
 
-/// Renders the active goal's card. In the Details view, the card includes the goal's text.
-pub(crate) fn render_goal_card(panel: &PanelProps, bench: bool) -> Html {
-    html! { <GoalCard panel={panel.clone()} {bench} /> }
-}
-
-/// Renders feedback on the reader's attempt at a lesson goal, and directions for making the edits that the goal allows.
-pub(crate) fn render_goal_tools(panel: &PanelProps, on_mode: &Callback<PageMode>) -> Html {
-    html! { <GoalTools panel={panel.clone()} on_mode={on_mode.clone()} /> }
-}
-
-/// The properties of the card that shows a goal and its status.
-#[derive(Clone, PartialEq, Properties)]
-struct GoalCardProps {
-    panel: PanelProps,
-    /// Whether the card is in the Details view, where it must show the goal's text and buttons itself.
-    bench: bool,
+pub(crate) fn render_goal_card(props: GoalProps) -> Html {
+    html! { <GoalCard ..props /> }
 }
 
 #[component]
-fn GoalCard(props: &GoalCardProps) -> Html {
+fn GoalCard(props: &GoalProps) -> Html {
     let PanelProps { host, lang, .. } = &props.panel;
     let lang = *lang;
     let found = host.read(|session| session.trial().map(|(goal, trial)| (goal.clone(), trial.clone())));
@@ -56,12 +42,7 @@ fn GoalCard(props: &GoalCardProps) -> Html {
     let (number, all) = trial.number;
     let is_proving = host.read(quorate::session::Session::is_playing_to_goal);
     let reached = trial.is_reached() && !is_proving;
-    let head = match (reached, props.bench) {
-        (false, _) => words::GOAL,
-        (true, true) => reached_message(&trial),
-        // In the narrated view, the caption above already shows the result.
-        (true, false) => words::GOAL_DONE,
-    };
+    let head = if reached { words::GOAL_DONE } else { words::GOAL };
     let head = localize(head, lang, &[("n", &(number + 1).to_string()), ("all", &all.to_string())]);
     let grade = match goal.grade {
         0 | 1 => words::GRADE_1,
@@ -70,10 +51,18 @@ fn GoalCard(props: &GoalCardProps) -> Html {
     };
     // While the attempt plays, the caption narrates its events, so the card shows the goal's text.
     let is_told = host.read(|session| session.playback().playing) && !is_proving;
-    let sentence =
-        (props.bench || is_told).then(|| html! { <p>{ host.format_author_text(trial.say.0.get(lang)) }</p> });
-    let next = (props.bench && reached && !trial.is_last).then(|| {
-        html! { <button class="btn primary" type="button" onclick={host.perform_on_click(Playback::Tell(1).into())}>{ words::WATCH_NEXT.get(lang) }</button> }
+    let sentence = is_told.then(|| html! { <p>{ host.format_author_text(trial.say.0.get(lang)) }</p> });
+    // How the attempt differs from the lesson, and what the goal still lacks.
+    let reply =
+        host.read(|session| session.reply(session.focus(), lang)).filter(|_| !is_proving).map(|reply| {
+            let obstacle = trial.obstacle.iter().map(|obstacle| obstacle.get(lang));
+            host.apply_names(&Vec::from_iter([reply.as_str()].into_iter().chain(obstacle)).join(" "))
+        });
+    let is_on_stage = |field: &str| ["weights", "thresholds", "faults", "by_hand", "script"].contains(&field);
+    let details = (host.is_narrated() && !goal.solution.fields().all(is_on_stage)).then(|| {
+        let fields = host.read(|session| describe_editable_fields(session, lang));
+        let text = [words::GOAL_BENCH.get(lang), lang.marks().colon, &fields].concat();
+        html! { <button class="btn" type="button" onclick={props.on_mode.reform(|_| PageMode::Details)}>{ text }</button> }
     });
     let share = (reached && !trial.is_shown && !host.is_embedded() && !host.read(super::is_handout)).then(|| {
         let onclick = host.show_dialog_on_click(DialogKind::Share);
@@ -107,8 +96,9 @@ fn GoalCard(props: &GoalCardProps) -> Html {
                 <button class="text-button" type="button" onclick={host.perform_on_click(History::Revert.into())}>{ words::GOAL_RESET.get(lang) }</button>
                 <button class="text-button" type="button" onclick={host.perform_on_click(Lesson::LeaveGoal.into())}>{ words::GOAL_LEAVE.get(lang) }</button>
                 { for share }
-                { for next }
             </div>
+            <p class="tools-reply" role="status">{ reply }</p>
+            { details }
         </div>
     }
 }
@@ -117,48 +107,4 @@ fn GoalCard(props: &GoalCardProps) -> Html {
 /// solution.
 pub(super) const fn reached_message(trial: &GoalProgress) -> Text {
     if trial.is_shown { words::GOAL_SHOWN } else { words::GOAL_REACHED }
-}
-
-#[derive(Clone, PartialEq, Properties)]
-struct GoalToolsProps {
-    panel: PanelProps,
-    on_mode: Callback<PageMode>,
-}
-
-/// Shows feedback on the current attempt, and where to make the edits that the goal allows.
-#[component]
-fn GoalTools(props: &GoalToolsProps) -> Html {
-    let PanelProps { host, lang, .. } = &props.panel;
-    let lang = *lang;
-    let (fields, breaks) = host.read(|session| {
-        let fields = session.trial().map(|(goal, _)| goal.solution.fields().map(str::to_owned).collect());
-        let scenario = session.scenario();
-        let is_open = session.trial().is_some_and(|(_, trial)| !trial.is_reached());
-        (fields.unwrap_or_default(), is_open && !scenario.faults.is_empty())
-    });
-    let fields: Vec<String> = fields;
-    let has = |name: &str| fields.iter().any(|field| field == name);
-    // How the attempt differs from the lesson, and what the goal still lacks.
-    let reply = host.read(|session| {
-        let reply = session.reply(session.focus(), lang)?;
-        let obstacle = session.trial().and_then(|(_, trial)| trial.obstacle.as_ref());
-        Some(obstacle.map_or(reply.clone(), |obstacle| format!("{reply} {}", obstacle.get(lang))))
-    });
-    // Votes, thresholds, faults, single messages and code are changed on this screen.
-    let here =
-        |field: &String| ["weights", "thresholds", "faults", "by_hand", "script"].contains(&field.as_str());
-    let elsewhere = !fields.iter().all(here);
-    let bench = {
-        let on_mode = props.on_mode.clone();
-        Callback::from(move |_: MouseEvent| on_mode.emit(PageMode::Details))
-    };
-    html! {
-        <div class="tools">
-            <p class="tools-reply" role="status">{ reply.as_deref().map(|text| host.apply_names(text)) }</p>
-            if has("faults") && breaks { <p>{ words::GOAL_FAULTS.get(lang) }</p> }
-            if elsewhere {
-                <button class="btn" type="button" onclick={bench}>{ format!("{}{}{}", words::GOAL_BENCH.get(lang), lang.marks().colon, host.read(|session| describe_editable_fields(session, lang))) }</button>
-            }
-        </div>
-    }
 }

@@ -1,49 +1,56 @@
-//! Watch mode, which shows the diagram, a caption with its buttons, the votes bar and the timeline. Present mode is
-//! a larger version of the same view.
+//! The stage, on which the sandbox, stories, goals and presentations are shown: the diagram, the time bar, one column
+//! with the status and the controls, and the timeline with the playback controls. The Details view adds panels to it.
 
+mod caption;
 mod goal;
 mod presenter_overlay;
 mod previous_answer;
 mod time_bar;
 mod votes;
 
-use crate::class::words::HAND_IN;
-use crate::controls::icons::{Icon, icon};
-use crate::host::mode::{PageMode, is_exercise, models_real_cluster};
+use crate::host::mode::PageMode;
 use crate::host::url_options::EmbedControls;
-use crate::host::{ByAddress, ClassroomDialog, DialogKind, Host, PanelProps};
+use crate::host::{ByAddress, GoalProps, Host, PanelProps};
 use crate::platform::dom;
 use crate::sandbox;
-use crate::stage::{ClusterDiagram, caption_links};
-use crate::timeline::compact::CompactTimeline;
-use crate::words::{self, intro_story_title, localize, scenario_title};
-pub(crate) use goal::{describe_editable_fields, render_goal_card, render_goal_tools};
+use crate::stage::ClusterDiagram;
+use crate::timeline::{TimeAxis, Timeline};
+use crate::words;
+pub(crate) use caption::{is_lesson_over, submit_answer};
+pub(crate) use goal::{describe_editable_fields, render_goal_card};
 pub(crate) use presenter_overlay::PresenterOverlayView;
 pub(crate) use previous_answer::render_earlier_answer;
 use quorate::catalogue::PROTOCOLS;
-use quorate::model::{Lang, Span, Time};
-use quorate::scenario::{Question, Scenario};
-use quorate::session::{
-    GoalProgress, History, Lesson, NarrationView, Open, Playback, QuestionResponse, Session, WhatChanged,
-};
-use quorate::view::{self, Caption};
+use quorate::model::Lang;
+use quorate::session::Session;
 use std::rc::Rc;
 pub(crate) use time_bar::TimeBarView;
-pub(crate) use votes::VotesPanel;
+pub(crate) use votes::{VotesPanel, render_weight_input};
 use yew::prelude::*;
 
-/// Captions longer than this use a smaller font. In UTF-8, Chinese is about as wide per byte as English.
-const LONG_CAPTION_BYTES: usize = 95;
-/// The replay of an edited run starts this long before the first fault that the user added or moved.
-const REPLAY_LEAD_IN: Span = Span::ms(15);
+/// The parts of the stage whose code is loaded later.
+#[derive(Clone, Default, PartialEq)]
+pub(crate) struct StagePanels {
+    pub(crate) time_bar: Option<Html>,
+    /// The panel beside the diagram: the code, the inspector or the lesson editor.
+    pub(crate) side: Option<Html>,
+    /// What ends the column: the setup, a real cluster's table, or what a presented leader knows.
+    pub(crate) column: Option<Html>,
+    /// The diagrams of the Details view, which can show two runs.
+    pub(crate) diagrams: Option<Html>,
+    /// Renders the timeline's tools and lanes.
+    pub(crate) timeline: Option<Callback<TimeAxis, [Html; 2]>>,
+}
 
 #[derive(Clone, PartialEq, Properties)]
-pub(crate) struct WatchViewProps {
+pub(crate) struct StageProps {
+    /// The props of the parts that follow the playhead.
     pub(crate) panel: PanelProps,
+    /// The props of the column. During playback, they change only with its contents.
+    pub(crate) column: PanelProps,
     pub(crate) mode: PageMode,
     pub(crate) on_mode: Callback<PageMode>,
-    /// The time bar, once its code is loaded.
-    pub(crate) time_bar: Option<Html>,
+    pub(crate) panels: StagePanels,
 }
 
 /// An overlay with which a presenter covers the diagram.
@@ -58,100 +65,15 @@ pub(crate) enum PresenterOverlay {
     QrCode,
 }
 
-/// A snapshot of the session state that one render needs.
-struct WatchSnapshot {
-    narration: Option<NarrationView>,
-    playing: bool,
-    /// Whether the reader's successful attempt at a lesson goal is being played up to the event that achieves the goal.
-    is_replaying_goal: bool,
-    /// Whether the playhead has passed the caption's time.
-    is_past_caption: bool,
-    /// Whether both the playhead and the narration are at the start.
-    is_at_start: bool,
-    at_end: bool,
-    /// The goal that the reader is trying to reach.
-    goal: Option<GoalProgress>,
-    /// Whether the user has abandoned the goal of the current story step.
-    has_left_goal: bool,
-    /// Whether the user has edited the run, so that its story no longer applies.
-    has_left_story: bool,
-    /// Whether the page shows the table that compares the edited run with the original run.
-    has_changes_table: bool,
-    /// The comparison of the edited run with the original run, while its one-line summary is shown in place of the
-    /// caption.
-    comparison_in_caption: Option<Rc<WhatChanged>>,
-    /// The text that states how a real cluster handles the failure selected in its fault-tolerance table. `None`
-    /// until the simulation reaches a steady state.
-    cluster_failure_verdict: Option<String>,
-}
-
-impl WatchSnapshot {
-    /// Returns the comparison whose headline is displayed, unless an answer takes its place.
-    fn headline(&self) -> Option<&Rc<WhatChanged>> {
-        self.comparison_in_caption.as_ref().filter(|_| self.cluster_failure_verdict.is_none())
-    }
-
-    fn is_last_step(&self) -> bool {
-        self.narration.as_ref().is_none_or(|narration| narration.place + 1 >= narration.stops)
-    }
-
-    fn from_session(session: &Session, lang: Lang) -> Self {
-        let (run, at) = (session.run(), session.frame().at);
-        let narration = session.telling(lang);
-        Self {
-            playing: session.playback().playing,
-            is_replaying_goal: session.is_playing_to_goal(),
-            is_past_caption: narration.as_ref().is_some_and(|narration| narration.stop.at < at),
-            is_at_start: at == session.scenario().start
-                && narration.as_ref().is_none_or(|narration| narration.place == 0),
-            at_end: at >= run.end(),
-            goal: session.trial().map(|(_, trial)| trial.clone()),
-            has_left_goal: session.goal().is_none()
-                && narration.as_ref().is_some_and(|narration| narration.is_goal),
-            has_left_story: has_left_story(session),
-            has_changes_table: session.what_changed().is_some() && !is_past_fixed(session),
-            comparison_in_caption: session.what_changed_for_headline().cloned(),
-            cluster_failure_verdict: cluster_result_text(session, lang),
-            narration,
-        }
-    }
-}
-
-/// Whether the view offers no way to change the past. In Present mode, questions are answered from the playhead on.
-fn is_past_fixed(session: &Session) -> bool {
-    session.is_presented() && session.are_actions_live()
-}
-
-/// Whether an edit outside a goal has turned the story into a variant.
-fn has_left_story(session: &Session) -> bool {
-    let has_story = !session.opened().story.is_empty() || session.scenario().is_outdated;
-    has_story && session.goal().is_none() && session.is_what_if()
-}
-
-/// Whether the reader has reached the lesson's last goal, or has watched a lesson without goals to its end.
-pub(crate) fn is_lesson_over(session: &Session) -> bool {
-    match session.trial() {
-        Some((_, trial)) => trial.is_last && trial.is_reached(),
-        None => {
-            session.frame().at >= session.run().end()
-                && !has_left_story(session)
-                && session.origin().goals().next().is_none()
-        }
-    }
-}
-
-/// Returns the result of a real cluster's simulation, once the run has settled and playback is paused.
-fn cluster_result_text(session: &Session, lang: Lang) -> Option<String> {
-    let run = session.first().scenario();
-    let is_shown = run.cluster.is_some() && run.story.is_empty() && !session.playback().playing;
-    let answer = Some(run.text.get(lang)).filter(|text| is_shown && !text.is_empty());
-    answer.filter(|_| session.frame().at >= quorate::survive::steady_state_time(run)).map(str::to_owned)
-}
-
-/// Whether the open scenario is the first story of the gallery.
-fn is_first_gallery_story(session: &Session) -> bool {
+/// Whether the first story of the gallery is waiting to be played.
+fn is_inviting(session: &Session) -> bool {
     let first = PROTOCOLS.first().and_then(|entry| entry.scenarios.first());
-    !session.is_edited() && first.is_some_and(|(id, _)| *id == session.scenario().id)
+    first.is_some_and(|(id, _)| *id == session.scenario().id)
+        && !session.is_edited()
+        && !session.playback().playing
+        && session.frame().at == session.scenario().start
+        && session.narration_step_index() == 0
+        && session.goal().is_none()
 }
 
 fn is_handout(session: &Session) -> bool {
@@ -159,430 +81,78 @@ fn is_handout(session: &Session) -> bool {
 }
 
 #[component]
-pub(crate) fn WatchView(props: &WatchViewProps) -> Html {
-    let WatchViewProps { panel, mode, .. } = props;
-    let PanelProps { host, version, lang } = panel;
-    let (lang, version) = (*lang, *version);
-    let snapshot = host.read(|session| WatchSnapshot::from_session(session, lang));
-    // Load the next lesson only once, when this one is over.
-    let next = {
-        let lesson = ByAddress(host.read(|session| Rc::clone(session.origin())));
-        let is_over = host.read(is_lesson_over);
-        // An embed may have to fetch the protocol of the next lesson first.
-        let loaded_protocols = PROTOCOLS.iter().filter(|entry| entry.is_fully_loaded()).count();
-        use_memo(
-            (lesson, is_over, loaded_protocols),
-            |(lesson, is_over, _)| {
-                if *is_over { lesson.0.leads_to() } else { None }
-            },
-        )
-    };
-    // The focused element may disappear when a question is asked or answered, so move the focus to its replacement.
-    let focused = use_mut_ref(|| false);
-    {
-        let focused = Rc::clone(&focused);
-        let asks = snapshot
-            .narration
-            .as_ref()
-            .is_some_and(|narration| narration.ask.is_some() && narration.answer.is_none());
-        use_effect_with(asks, move |asks| {
-            if *focused.borrow() {
-                dom::focus(if *asks { "#picks" } else { "#go-on" });
-            }
-        });
-    }
-    let main = use_scroll_reset(host, &snapshot);
-    let (movable, has_votes, has_side) = host.read(|session| {
-        let has_side = models_real_cluster(session) || session.scenario().has_script();
-        (
-            session.may_edit("faults") && !is_past_fixed(session),
-            votes::should_show_votes(host, session),
-            has_side,
-        )
+pub(crate) fn Stage(StageProps { panel, column, mode, on_mode, panels }: &StageProps) -> Html {
+    let (host, lang, mode) = (&panel.host, panel.lang, *mode);
+    let embed = host.is_embedded().then(|| host.page().url_options());
+    let (is_live, has_goal, has_controls, has_votes, shows_votes) = host.read(|session| {
+        let has_votes = votes::is_available(host, session);
+        let shows_votes = has_votes && votes::is_needed(host, session);
+        (session.is_live(), session.goal().is_some(), host.shows_controls(session), has_votes, shows_votes)
     });
-    // Omit the outcome bar if a cluster's table already shows the outcomes, or if a goal about votes needs the space.
-    let has_strip = has_controls(host)
-        && (movable || snapshot.goal.is_none() && *mode != PageMode::Present)
-        && host.read(|session| session.may_change() && !models_real_cluster(session));
-    // In a short, wide window, the caption is next to the diagram.
-    let is_alone = has_votes && !has_side && !host.is_embedded();
-    let is_presented = *mode == PageMode::Present || host.page().url_options().is_slide;
-    let has_logs = host.read(|session| session.run().plan().logs.iter().any(|log| !log.is_empty()));
-    // A diagram of an election or of preset logs takes over the timeline's space.
-    let is_lecture = is_alone
-        && is_presented
-        && snapshot.goal.is_none()
+    // In Present mode, a comparison would interrupt the answer to a question. Details shows it above the inspector.
+    let has_answer = mode != PageMode::Details
         && host.read(|session| {
-            has_logs && sandbox::is_sandbox_open(session)
-                || session.interrupted_lesson().unwrap_or(session).focused().layout().narrates_votes
+            session.what_changed().is_some() && !(session.is_presented() && session.are_actions_live())
         });
-    let is_inviting = snapshot.is_at_start
-        && !snapshot.playing
-        && *mode == PageMode::Watch
-        && !host.is_embedded()
-        && host.read(is_first_gallery_story);
-    // A phone shows either the timeline or the votes bar. Default to whichever the link or goal is about.
-    let is_about_votes = host.active_parameter().parameter.get().map(|parameter| parameter.fault().is_none());
-    let shows_votes =
-        use_memo((is_about_votes, movable), |_| std::cell::Cell::new(is_about_votes.unwrap_or(!movable)));
-    let tab = |name: quorate::model::Text, is_votes: bool| {
-        let (host, shown) = (host.clone(), Rc::clone(&shows_votes));
-        let onclick = move |_| {
-            shown.set(is_votes);
-            host.refresh();
-        };
-        html! { <button type="button" aria-pressed={(shows_votes.get() == is_votes).to_string()} {onclick}>{ name.get(lang) }</button> }
-    };
-    let (is_live, is_sandbox) = host.read(|session| (session.is_live(), sandbox::is_sandbox_open(session)));
-    let has_transport = match is_sandbox {
-        true => !(host.is_embedded() && host.page().url_options().controls == EmbedControls::None),
-        false => is_alone && !is_presented,
-    };
-    let menus = sandbox::render_cluster_pickers(host, lang);
-    let onfocusin = {
-        let focused = Rc::clone(&focused);
-        Callback::from(move |_: FocusEvent| *focused.borrow_mut() = true)
-    };
-    // When the focused element is removed, the event has no related target.
-    let onfocusout = Callback::from(move |event: FocusEvent| {
-        *focused.borrow_mut() = event.related_target().is_none();
+    let main = use_scroll_reset(host, has_answer);
+    let is_presented = mode == PageMode::Present || embed.is_some_and(|own| own.is_slide);
+    let playback = embed.is_none_or(|own| own.controls != EmbedControls::None && !own.is_slide);
+    let may_reveal = playback && host.read(|session| session.may_change() && !session.is_asked());
+    let diagrams = panels.diagrams.clone().unwrap_or_else(|| {
+        let menus = Some(sandbox::render_cluster_pickers(host, lang).unwrap_or_default());
+        html! { <ClusterDiagram key={mode.name()} host={host.clone()} version={panel.version} {lang} told=true {has_votes} {is_presented} {menus} /> }
     });
+    let class = classes!(
+        "watch-main",
+        host.read(sandbox::is_sandbox_open).then_some("live"),
+        has_controls.then_some("has-controls"),
+        panels.side.is_some().then_some("has-side"),
+        (mode == PageMode::Watch && embed.is_none() && host.read(is_inviting)).then_some("fresh"),
+    );
     html! {
-        <main class={classes!("watch-main", is_alone.then_some("alone"), is_sandbox.then_some("live"), is_lecture.then_some("lecture"), is_inviting.then_some("fresh"), has_logs.then_some("given-logs"), (has_votes && !is_sandbox && shows_votes.get()).then_some("shows-votes"))} ref={main}>
-            <section class="page-stage" aria-label={words::STAGE.get(lang)}>
-                <ClusterDiagram key={mode.name()} host={host.clone()} {version} {lang} told=true {has_votes} {is_presented} {menus} />
-            </section>
-            if host.has_time_bar() { <div class="time-bar">{ props.time_bar.clone() }</div> }
-            <section class="say" {onfocusin} {onfocusout}>{ if is_live { sandbox::render_panel(panel) } else { render_caption(props, &snapshot, (*next).as_ref()) } }</section>
-            if has_votes && !is_sandbox { <div class="watch-tabs">{ tab(words::TIMELINE, false) }{ tab(host.read(votes::title), true) }</div> }
-            <section class="page-time watch-time" aria-label={words::TIMELINE.get(lang)}>
-                if has_transport { { sandbox::render_playback_controls(host, lang) } }
-                <div class="watch-track">
-                    { render_progress(&snapshot, lang) }
-                    <CompactTimeline panel={panel.clone()} {movable} {has_strip} />
-                </div>
-            </section>
-            if has_votes { <VotesPanel ..panel.clone() /> }
+        <main {class} ref={main}>
+            <section class="page-stage" aria-label={words::STAGE.get(lang)}>{ diagrams }</section>
+            if host.has_time_bar() { <div class="time-bar">{ panels.time_bar.clone() }</div> }
+            <div class="column">
+                if is_live { <sandbox::LiveStatusPanel ..column.clone() /> } else { <caption::StoryStatus panel={column.clone()} {mode} /> }
+                if shows_votes { <VotesPanel panel={panel.clone()} column={column.clone()} /> }
+                if may_reveal && !has_controls { { render_reveal_button(host, lang) } }
+                if has_goal { { host.render_goal(GoalProps { panel: column.clone(), on_mode: on_mode.clone() }) } }
+                if has_answer { { host.render_changes_table(column) } }
+                { panels.column.clone() }
+            </div>
+            <Timeline panel={panel.clone()} playback={playback.then(|| column.clone())} details={panels.timeline.clone()} />
+            if let Some(side) = panels.side.clone() { <div class="side">{ side }</div> }
         </main>
     }
 }
 
-/// Returns a reference for the main panel, and scrolls that panel to the top whenever a new caption appears.
+/// Renders the button that reveals a story's controls.
+fn render_reveal_button(host: &Host, lang: Lang) -> Html {
+    let host = host.clone();
+    let onclick = move |_| {
+        // This button is about to be removed, so the focus must move.
+        dom::focus("#go-on");
+        host.disclosure().controls.set(true);
+        host.refresh();
+    };
+    html! { <button class="text-button reveal" type="button" {onclick}>{ words::CHANGE_THIS_RUN.get(lang) }</button> }
+}
+
+/// Returns a reference for the stage, and scrolls the stage to the top whenever a new caption appears. It does not
+/// scroll after an edit, so that the control stays under the user's finger.
 #[hook]
-fn use_scroll_reset(host: &Host, snapshot: &WatchSnapshot) -> NodeRef {
+fn use_scroll_reset(host: &Host, is_edited: bool) -> NodeRef {
     let main = use_node_ref();
-    {
-        let (main, opened) = (main.clone(), ByAddress(host.read(|session| Rc::clone(session.opened()))));
-        let place = snapshot.narration.as_ref().map(|narration| narration.place);
-        let told = (opened, place, snapshot.goal.as_ref().map(|trial| trial.step));
-        // Do not scroll after an edit, so that the control stays under the user's finger.
-        let is_answer = snapshot.has_changes_table;
-        use_effect_with(told, move |_| {
-            if let Some(main) = main.cast::<web_sys::Element>().filter(|_| !is_answer) {
-                main.set_scroll_top(0);
-            }
-        });
-    }
+    let step = host.read(|session| {
+        let step = host.is_narrated().then(|| (session.narration_step_index(), session.goal()));
+        (ByAddress(Rc::clone(session.opened())), step)
+    });
+    let scrolled = main.clone();
+    use_effect_with(step, move |_| {
+        if let Some(main) = scrolled.cast::<web_sys::Element>().filter(|_| !is_edited) {
+            main.set_scroll_top(0);
+        }
+    });
     main
-}
-
-/// Returns whether to show the votes bar and the outcome bar. They are hidden for exercises, and in embeds without
-/// full controls.
-fn has_controls(host: &Host) -> bool {
-    match host.is_embedded() {
-        true => host.page().url_options().controls == EmbedControls::Full,
-        false => !host.read(|session| is_exercise(session.origin())),
-    }
-}
-
-/// The maximum number of segments in the progress indicator.
-const STEPS_MAX: usize = 50;
-
-/// Renders the narration's progress indicator. In a long narration, each segment represents several steps.
-fn render_progress(snapshot: &WatchSnapshot, lang: Lang) -> Html {
-    let Some(NarrationView { place, stops, .. }) = snapshot
-        .narration
-        .as_ref()
-        .filter(|_| snapshot.goal.is_none() && snapshot.comparison_in_caption.is_none())
-    else {
-        return html! { <div class="watch-steps"></div> };
-    };
-    let (place, stops) = (*place, *stops);
-    let name =
-        localize(words::WATCH_STEP, lang, &[("n", &(place + 1).to_string()), ("all", &stops.to_string())]);
-    let steps = stops.min(STEPS_MAX);
-    html! {
-        <div class="watch-steps" role="img" aria-label={name}>
-            { for (0..steps).map(|step| html! { <i key={step} class={(step * stops / steps <= place).then_some("on")}></i> }) }
-        </div>
-    }
-}
-
-/// Returns the indices of the current question's answers in display order. Gallery scenarios usually list the
-/// correct answer second, and stored answers depend on that order, so a hash of its text determines where it is
-/// shown.
-fn answer_display_order(session: &Session) -> Vec<usize> {
-    let (lesson, asked) = (session.origin(), session.telling(Lang::En).and_then(|narration| narration.ask));
-    let Some(question) = asked else { return Vec::new() };
-    let mut order: Vec<usize> = (0..question.answers.len()).collect();
-    // Single-word answers, such as numbers, keep their original order.
-    let is_ordered = question.answers.iter().all(|(answer, _)| !answer.en.contains(' '));
-    if question.is_right(1) && !is_ordered && lesson.entry.scenarios.iter().any(|(id, _)| *id == lesson.id) {
-        let place = question.right().en.bytes().map(usize::from).sum::<usize>() % order.len();
-        order.swap(1, place);
-    }
-    order
-}
-
-/// Submits the answer at the given display position. The run stays paused after a wrong answer, so that the reader
-/// can study the explanation, and while presenting, so that the speaker decides when to continue.
-pub(crate) fn submit_answer(host: &Host, mode: PageMode, place: usize) {
-    let Some(answer) = host.read(answer_display_order).get(place).copied() else { return };
-    host.perform(Lesson::Answer(answer));
-    if mode == PageMode::Present
-        || host.read(|session| session.telling(Lang::En).as_ref().is_some_and(has_wrong_answer))
-    {
-        host.perform(Playback::Pause);
-    }
-}
-
-/// Returns whether the current question was answered incorrectly.
-fn has_wrong_answer(narration: &NarrationView) -> bool {
-    matches!((&narration.ask, narration.answer), (Some(question), Some(QuestionResponse::Given(own))) if !question.is_right(own))
-}
-
-/// Returns feedback that confirms a correct answer or states the correct one.
-fn answer_feedback(question: &Question, answer: QuestionResponse, lang: Lang) -> String {
-    let right = [("right", question.right().get(lang))];
-    match answer {
-        QuestionResponse::Given(place) if question.is_right(place) => {
-            words::ANSWER_RIGHT.get(lang).to_owned()
-        }
-        QuestionResponse::Given(_) => localize(words::ANSWER_WRONG, lang, &right),
-        QuestionResponse::Shown => localize(words::ANSWER_SHOWN, lang, &right),
-    }
-}
-
-/// Renders the caption and its buttons. `next` is the scenario that follows this lesson.
-fn render_caption(props: &WatchViewProps, snapshot: &WatchSnapshot, next: Option<&Scenario>) -> Html {
-    let PanelProps { host, lang, .. } = &props.panel;
-    let lang = *lang;
-    let (caption, headlined) = (current_caption(host, snapshot, lang), snapshot.headline());
-    // The Details view shows the headline separately.
-    let kept = (snapshot.goal.is_none() && !snapshot.playing && headlined.is_none()).then(|| caption.clone());
-    host.read(|session| host.save_caption(session, kept));
-    let question =
-        snapshot.narration.as_ref().filter(|narration| narration.answer.is_none() && headlined.is_none());
-    let question = question.and_then(|narration| narration.ask.as_ref());
-    let answers = question.map(|question| {
-        let answers = host.read(answer_display_order).into_iter().enumerate().map(|(place, answer_at)| {
-            let (text, host, mode) = (host.format_author_text(question.answers[answer_at].0.get(lang)), host.clone(), props.mode);
-            let onclick = Callback::from(move |_: MouseEvent| submit_answer(&host, mode, place));
-            html! { <button key={place} class="btn" type="button" {onclick}>{ text }</button> }
-        });
-        html! { <div id="picks" class="picks" role="group" tabindex="-1" aria-label={host.apply_names(&caption.text)}>{ for answers }</div> }
-    });
-    let button = question.is_none().then(|| primary_action(props, snapshot, next));
-    // The button stays the same element whatever its text, so that it keeps the focus.
-    let button = button.map(|(text, onclick)| {
-        let class = if snapshot.playing { "btn next" } else { "go" };
-        html! { <button key="main" id="go-on" {class} type="button" {onclick}>{ text }</button> }
-    });
-    let others = secondary_buttons(host, snapshot, next, lang);
-    // An audience must not see what the speaker has answered before.
-    let is_own_question = props.mode != PageMode::Present
-        && headlined.is_none()
-        && snapshot.narration.as_ref().is_some_and(|narration| narration.ask.is_some());
-    let tied =
-        |text: &str| host.read(|session| caption_links::render_linked_caption(text, session.focused(), lang));
-    let broken = (caption.mood == view::CaptionKind::Broken).then_some("broken");
-    let past_words =
-        (snapshot.playing && snapshot.is_past_caption && !snapshot.is_replaying_goal).then_some("past");
-    let long = (caption.text.len() > LONG_CAPTION_BYTES).then_some("long");
-    html! {
-        <>
-            <div class={classes!("say-words", broken, long, past_words, headlined.map(|_| "answer"))}>
-                <div role="status" aria-live="polite" aria-atomic="true">
-                    <h2>{ tied(&words::with_non_breaking_spaces(&caption.text)) }</h2>
-                    <p>{ tied(&caption.small) }</p>
-                    if is_own_question { { host.render_earlier_answer(&props.panel) } }
-                </div>
-                { for answers }
-                if snapshot.goal.is_some() && !snapshot.is_replaying_goal { { host.render_goal_controls(&props.panel, &props.on_mode) } }
-            </div>
-            if snapshot.has_changes_table { { host.render_changes_table(&props.panel) } }
-            <div class="say-do">
-                if snapshot.goal.is_some() { { host.render_goal(&props.panel, false) } }
-                <span class="going">{ for others.into_iter().flatten().chain(button) }</span>
-            </div>
-        </>
-    }
-}
-
-/// Returns the caption to display. An answer, the headline of an edit or a goal takes precedence over the narration.
-fn current_caption(host: &Host, snapshot: &WatchSnapshot, lang: Lang) -> Caption {
-    let mut caption =
-        snapshot.narration.as_ref().map(|narration| narration.caption.clone()).unwrap_or_default();
-    if let Some(trial) = snapshot.goal.as_ref().filter(|_| !snapshot.playing || snapshot.is_replaying_goal) {
-        let (say, more) = (trial.say.0.get(lang), trial.say.1.get(lang));
-        let why = host.read(|session| {
-            session.origin().goals().find(|(step, _)| *step == trial.step).map(|(_, goal)| goal.why.clone())
-        });
-        let why = why.as_ref().map(|why| why.get(lang)).filter(|why| !why.is_empty());
-        let (text, small) = if trial.is_reached() && !snapshot.is_replaying_goal {
-            (goal::reached_message(trial).get(lang), why.unwrap_or(say))
-        } else {
-            (say, more)
-        };
-        caption = Caption {
-            text: host.mark_author_text(text),
-            small: host.mark_author_text(small),
-            ..Caption::default()
-        };
-    }
-    if let Some(narration) = &snapshot.narration
-        && let (Some(question), Some(answer)) = (&narration.ask, narration.answer)
-    {
-        caption.small = host.mark_author_text(&answer_feedback(question, answer, lang));
-    }
-    if let Some(answer) = &snapshot.cluster_failure_verdict {
-        caption = Caption {
-            text: host.mark_author_text(answer),
-            small: host.mark_author_text(&host.read(|session| scenario_title(session, lang))),
-            ..Caption::default()
-        };
-    }
-    if let Some(changed) = snapshot.headline() {
-        let mood =
-            if changed.is_failing_or_unsafe { view::CaptionKind::Broken } else { view::CaptionKind::Telling };
-        caption = Caption {
-            text: changed.headline.get(lang).to_owned(),
-            small: host.describe_change_cause(lang),
-            mood,
-            alert: None,
-        };
-    }
-    caption
-}
-
-/// Returns the label and the click handler of the button that opens the next lesson.
-fn next_lesson_action(host: &Host, next: &Scenario, lang: Lang) -> (String, Callback<MouseEvent>) {
-    let title = intro_story_title(next, lang).unwrap_or_else(|| next.title.get(lang).to_owned());
-    (
-        localize(words::GOAL_NEXT, lang, &[("title", &title)]),
-        host.perform_on_click(Open::Scenario(Box::new(next.clone()), None).into()),
-    )
-}
-
-/// Returns the label and the click handler of the main button, which is shown unless a question awaits an answer.
-fn primary_action(
-    props: &WatchViewProps,
-    snapshot: &WatchSnapshot,
-    next: Option<&Scenario>,
-) -> (String, Callback<MouseEvent>) {
-    let (host, lang, headlined) = (&props.panel.host, props.panel.lang, snapshot.headline());
-    let button = |label: quorate::model::Text, command: Playback| {
-        (label.get(lang).to_owned(), host.perform_on_click(command.into()))
-    };
-    let is_over = !snapshot.playing && headlined.is_none() && host.read(is_lesson_over);
-    if let Some(action) = sandbox::end_of_tour_action(host, lang).filter(|_| is_over) {
-        return action;
-    }
-    match &snapshot.goal {
-        None if snapshot.cluster_failure_verdict.is_some() || headlined.is_some() => {
-            let (host, from) =
-                (host.clone(), headlined.and_then(|changed| changed.comparison.first_new_fault()));
-            let again = Callback::from(move |_: MouseEvent| {
-                let from = Time(from.map_or(0, |from| from.0.saturating_sub(REPLAY_LEAD_IN.0)));
-                host.perform(Playback::Seek(from.max(host.read(|session| session.scenario().start))));
-                host.perform(Playback::Play);
-            });
-            (words::WATCH_IT_HAPPEN.get(lang).to_owned(), again)
-        }
-        None if !snapshot.playing
-            && !snapshot.is_last_step()
-            && snapshot.narration.as_ref().is_some_and(has_wrong_answer) =>
-        {
-            let resumes = !snapshot.at_end && props.mode != PageMode::Present;
-            button(words::GOAL_ON, if resumes { Playback::Play } else { Playback::Tell(1) })
-        }
-        None if snapshot.has_left_goal => button(words::GOAL_TRY, Playback::Tell(0)),
-        _ if snapshot.playing => button(words::WATCH_NEXT, Playback::Tell(1)),
-        Some(trial) if !trial.is_reached() => button(words::WATCH_IT_HAPPEN, Playback::Replay),
-        Some(trial) if !trial.is_last => button(words::GOAL_ON, Playback::Tell(1)),
-        Some(_) => match next {
-            Some(next) => next_lesson_action(host, next, lang),
-            None => {
-                let (text, shown) = match host.read(is_handout) && !host.is_embedded() {
-                    true => (HAND_IN, DialogKind::Classroom(ClassroomDialog::HandIn)),
-                    false => (words::GOAL_MORE, DialogKind::Gallery),
-                };
-                (text.get(lang).to_owned(), host.show_dialog_on_click(shown))
-            }
-        },
-        None if snapshot.is_at_start => {
-            let s = host.read(|session| session.telling_seconds(lang)).to_string();
-            (localize(words::WATCH_START, lang, &[("n", &s)]), host.perform_on_click(Playback::Play.into()))
-        }
-        None if snapshot.at_end => button(words::WATCH_AGAIN, Playback::Play),
-        None => button(words::WATCH_PLAY, Playback::Play),
-    }
-}
-
-/// Renders the buttons that precede the main button, in display order.
-fn secondary_buttons(
-    host: &Host,
-    snapshot: &WatchSnapshot,
-    next: Option<&Scenario>,
-    lang: Lang,
-) -> [Option<Html>; 7] {
-    let (headlined, is_last) = (snapshot.headline(), snapshot.is_last_step());
-    let on = if snapshot.has_left_goal && !is_last {
-        Some((words::WATCH_NEXT.get(lang).to_owned(), host.perform_on_click(Playback::Tell(1).into())))
-    } else if snapshot.has_left_goal {
-        sandbox::end_of_tour_action(host, lang)
-            .or_else(|| next.map(|next| next_lesson_action(host, next, lang)))
-    } else {
-        next.filter(|_| snapshot.goal.is_none()).map(|next| next_lesson_action(host, next, lang))
-    };
-    let on = on.map(|(text, onclick)| {
-        html! { <button key="on" class="btn" type="button" {onclick}>{ text }</button> }
-    });
-    // After reaching a goal, the reader can watch how it happens.
-    let replay = snapshot.goal.as_ref().filter(|trial| trial.is_reached() && !snapshot.playing).map(|_| {
-        html! { <button key="replay" class="btn" type="button" onclick={host.perform_on_click(Playback::Replay.into())}>{ words::WATCH_IT_HAPPEN.get(lang) }</button> }
-    });
-    // During that replay, the main button steps to the next event, and this one continues the lesson.
-    let past = snapshot.goal.as_ref().filter(|trial| trial.is_reached() && !trial.is_last && snapshot.playing && !snapshot.is_replaying_goal).map(|_| {
-        let host = host.clone();
-        let onclick = Callback::from(move |_: MouseEvent| {
-            host.perform(Playback::Pause);
-            host.perform(Playback::Tell(1));
-        });
-        html! { <button key="past" class="btn" type="button" {onclick}>{ words::GOAL_ON.get(lang) }</button> }
-    });
-    // The story does not describe an edited run, so offer a way back to it, unless that would discard the user's code.
-    let has_same_code = host.read(|session| session.scenario().script() == session.opened().script());
-    let back = (snapshot.has_left_story && has_same_code).then(|| {
-        html! { <button key="back" class="btn" type="button" onclick={host.perform_on_click(History::Revert.into())}>{ words::BACK_TO_LESSON.get(lang) }</button> }
-    });
-    // Undo also leaves a counterexample that a search has opened.
-    let is_found = |session: &Session| {
-        session.scenario().story.is_empty()
-            && session.scenario().cluster.is_none()
-            && session.can_undo_redo().0
-    };
-    // If the table of changes is shown, each edit already has its own undo button.
-    let undo = (snapshot.goal.is_none() && !(snapshot.has_changes_table && snapshot.has_left_story) && host.read(|session| session.is_edited() || is_found(session))).then(|| {
-        let name = words::UNDO.get(lang);
-        html! { <button key="undo" class="btn icon-only" type="button" aria-label={name} title={name} onclick={host.perform_on_click(History::Undo.into())}>{ icon(Icon::Undo) }</button> }
-    });
-    let before = (snapshot.goal.is_none() && snapshot.cluster_failure_verdict.is_none() && headlined.is_none() && snapshot.narration.as_ref().is_some_and(|narration| narration.place > 0)).then(|| {
-        html! { <button key="before" class="btn" type="button" onclick={host.perform_on_click(Playback::Tell(-1).into())}>{ words::WATCH_BACK.get(lang) }</button> }
-    });
-    let pause = snapshot.playing.then(|| {
-        let name = words::WATCH_PAUSE.get(lang);
-        html! { <button key="pause" class="btn icon-only pause" type="button" aria-label={name} title={name} onclick={host.perform_on_click(Playback::Pause.into())}>{ icon(Icon::Pause) }</button> }
-    });
-    [undo, before, pause, past, back, replay, on]
 }

@@ -4,7 +4,6 @@ super::words! {
     APP: "Quorate";
     UNTITLED: "{n}-node cluster";
     VARIANT: "Edited copy of “{title}”";
-    EDITED_STORY: "{title} (edited)";
     ORIGINAL_NOT_OPENED: "The run is shown without a comparison, because the original scenario could not be opened. {why}";
     EDITED: "edited";
     EDITED_HELP: "Revert to the original scenario";
@@ -55,17 +54,10 @@ super::words! {
     LARGE_RUN: "This run has over 200,000 trace records. Playback and checks work as usual, but the story, goals and request statistics are disabled.";
     LARGE_LEFT_OUT: "Not available for large runs.";
     CLOSE: "Close";
-    SKIP: "Skip to the timeline";
     SETUP: "Setup";
     STAGE: "Diagram";
     INSPECTOR: "Inspector";
     TIMELINE: "Timeline";
-    PLACES: "Views";
-    NAV_STAGE: "Diagram";
-    NAV_WEIGHTS: "Setup";
-    NAV_FAULTS: "Faults";
-    NAV_LOGS: "Logs";
-    NAV_WHY: "Why";
 
     GALLERY_TITLE: "Scenarios";
     GALLERY_SEARCH: "Search: Byzantine, split brain, etcd…";

@@ -16,6 +16,9 @@ super::words! {
     QUORUM: "Quorum";
     QUORUM_OF: "Quorum: {phase}";
     SPLIT_MARKS: "Set thresholds per phase";
+    PINNED: "{votes} (pinned)";
+    UNPIN: "Unpin";
+    UNPIN_HELP: "A pinned threshold stays as it is when the votes change. Unpin it to let it follow them.";
     ALL_MEET: "Any two quorums overlap.";
     NEEDED_MEET: "Quorums overlap where required.";
     MEET_IN_GROUPS: "Within each group, any two quorums overlap.";
@@ -35,19 +38,13 @@ super::words! {
     NEED_NOT_MEET: "This protocol also allows quorums that do not overlap.";
     NO_FIXED_QUORUM: "This protocol has no fixed quorum.";
     SHOW_BREAK: "Find a counterexample";
-    USE_MAJORITY: "Use a majority";
-    USE_TWO_THIRDS: "Use two thirds";
     NEEDS_SOME: "The quorum threshold must be between 1 and the total number of votes.";
     FAULT_START: "{what}: start";
     FAULT_END: "{what}: end";
-    ENDS_LATER: "A fault must start during the run, and its end time must be after its start time.";
     WITHIN_RUN: "A fault must start during the run.";
     FOR_GOOD: "The fault is now permanent.";
     OUTLASTS: "The fault now lasts beyond the end of the run.";
     STRIP_TITLE: "What if?";
-    STRIP_HINT: "Drag a fault to make it happen earlier or later.";
-    STRIP_NO_FAULT: "Tap a node to crash it, then drag the fault bar.";
     STRIP_TRIES: "Trying other values… {n} %";
     STRIP_LARGE: "This run is too large to try other values. Shorten it, or use “quorate sweep --stretches”.";
-    VOTES_HINT: "Press + to give {node} another vote.";
 }

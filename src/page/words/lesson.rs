@@ -2,6 +2,7 @@
 
 super::words! {
     LESSON: "Lesson";
+    WRITE_A_LESSON: "Write a lesson";
     LESSON_TRY: "Preview";
     LESSON_TRY_ON: "Preview anyway";
     LESSON_TITLE: "Title";

@@ -21,7 +21,7 @@ pub(crate) use controls::*;
 pub(crate) use inspect::*;
 pub(crate) use quorate::wording::field_label;
 pub(crate) use setup::*;
-pub(crate) use terms::{fault_variant_label, intro_story_title, round_name, scenario_title};
+pub(crate) use terms::{fault_variant_label, round_name, scenario_title};
 pub(crate) use watch::*;
 
 use quorate::model::{Lang, Span, Text, Time, fill_template};

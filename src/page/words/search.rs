@@ -5,6 +5,7 @@ super::words! {
     EXPLORE: "Explore every state";
     CHECKUP: "Check a history";
     SEARCH_KINDS: "Search type";
+    EARLIER_RESULTS: "Earlier results, which are not about the open run: “{title}”";
     SEARCH_OPEN: "{name}: view details";
     STARTING: "Starting…";
     CANCEL: "Cancel";

@@ -8,13 +8,10 @@ super::words! {
     WEIGHTS: "Quorum weights";
     WEIGHTS_ONLY: "Weights";
     WEIGHT_OF: "Weight of {node}";
+    VOTING_POWER: "Voting power";
     POWER_OF: "{node}’s share of voting power: {list}";
     POWER_PART: "{percent} for “{phase}”";
     NEEDS: "{phase} quorum";
-    OF_TOTAL: "≥ {n} of {total}";
-    IN_EACH_GROUP: "{needs} each";
-    MAJORITIES: "Majorities";
-    MAJORITIES_HELP: "Set every threshold to just over half of all votes";
 
     QUORUMS: "Quorums";
     OTHER_SYSTEMS: "Other quorum systems";
@@ -75,8 +72,6 @@ super::words! {
     APART_SELF: "{one} and {other} are both “{a}” quorums, but they do not overlap";
     APART_BOTH: "The “{a}” quorum {one} does not overlap the “{b}” quorum {other}";
     SO_WRONG: "As a result, {why}.";
-    TWO_THIRDS: "Two thirds";
-    TWO_THIRDS_HELP: "Set every threshold to just over two thirds of all votes";
     LIARS_FORK: "With {weight} of {total} votes, {nodes} can fork the log.";
     COULD_FORK: "With {weight} of {total} votes, {nodes} alone has enough weight to fork the log.";
     SHARE_NO_HONEST: "The quorums {one} and {other} share no honest node.";

@@ -2,7 +2,6 @@
 
 use super::localize;
 use quorate::model::{Lang, Spec, Text};
-use quorate::scenario::Scenario;
 use quorate::session::Session;
 use quorate::sim::{FaultKind, Shutdown};
 
@@ -16,10 +15,7 @@ pub(crate) fn scenario_title(session: &Session, lang: Lang) -> String {
                 && (scenario.spec().id == session.opened().spec().id || session.opened().id.is_empty()) =>
         {
             // The original's title may state an outcome that the edit has changed, so it is only quoted.
-            match intro_story_title(session.opened(), lang) {
-                Some(story) => localize(super::EDITED_STORY, lang, &[("title", &story)]),
-                None => localize(super::VARIANT, lang, &[("title", original)]),
-            }
+            localize(super::VARIANT, lang, &[("title", original)])
         }
         ("", _) if session.is_live() => {
             localize(super::SANDBOX_OF, lang, &[("protocol", scenario.spec().name.get(lang))])
@@ -27,13 +23,6 @@ pub(crate) fn scenario_title(session: &Session, lang: Lang) -> String {
         ("", _) => localize(super::UNTITLED, lang, &[("n", &scenario.weights.len().to_string())]),
         (title, _) => title.to_owned(),
     }
-}
-
-/// Returns a title such as "Raft in a minute" if the scenario is its protocol's introductory story.
-pub(crate) fn intro_story_title(scenario: &Scenario, lang: Lang) -> Option<String> {
-    let is_minute = !scenario.story.is_empty()
-        && scenario.entry.scenarios.first().is_some_and(|(id, _)| *id == scenario.id);
-    is_minute.then(|| localize(super::IN_A_MINUTE, lang, &[("protocol", scenario.spec().name.get(lang))]))
 }
 
 /// Returns the label of a fault variant, such as a clean shutdown, or `None` for a plain fault.

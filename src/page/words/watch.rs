@@ -4,13 +4,13 @@ super::words! {
     WATCH_IT_HAPPEN: "Play this run";
     SURVIVE: "Will my cluster survive?";
     MODE_PRESENT: "Present";
-    IN_A_MINUTE: "{protocol} in a minute";
     WATCH_START: "Play · {n} s";
     WATCH_NEXT: "Next";
     WATCH_BACK: "Back";
     WATCH_PAUSE: "Pause";
     WATCH_AGAIN: "Play again";
     WATCH_STEP: "Step {n} of {all}";
+    CHANGE_THIS_RUN: "Change this run";
     GOAL: "Your turn: {n} of {all}";
     GOAL_REACHED: "Goal reached!";
     GOAL_DONE: "✓ Goal {n} of {all}";
@@ -37,7 +37,6 @@ super::words! {
     ANSWER_SKIPPED: "You skipped this question earlier, so it counts as unanswered.";
     ANSWER_SHOWN: "Answer: {right}.";
     GOAL_FIXED: "This goal does not allow that change. You can change {what}.";
-    GOAL_FAULTS: "Swipe or tap the diagram to add a fault. Drag or resize the fault’s bar to change its timing.";
     GOAL_BENCH: "Edit in the Details view";
     VOTES_OF: "{node}’s votes";
     VOTES_FEWER: "Remove a vote from {node}";
@@ -65,7 +64,9 @@ super::words! {
     START_AGAIN: "Start again";
     NO_LONGER_LIVE: "A lesson needs a run that ends, so this run now has a fixed duration.";
     CHANGE_NEEDS_BOTH: "The change needs a quorum of both the old and the new votes.";
-    CLUSTER_RESTORED: "Your cluster from last time was restored. “Start again” resets it.";
+    CLUSTER_RESTORED: "Your cluster from last time was restored. “Start again” removes its faults.";
+    FAULTS_DROPPED: "This cluster starts without your faults. Undo brings them back.";
+    SITES_DROPPED: "This cluster starts without your sites. Undo brings them back.";
     RUN_FULL: "This run has reached its size limit. Start again to keep playing.";
     TIME_BAR: "Where the time went";
     TIME_BAR_WAS: "(was {time})";

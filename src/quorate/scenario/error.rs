@@ -26,6 +26,8 @@ pub enum FoundInput {
     UnknownField,
     /// An invalid value, formatted for display.
     Value(LocalizedText),
+    /// A link that cannot be decoded.
+    DamagedLink,
 }
 
 impl InputError {
@@ -36,6 +38,9 @@ impl InputError {
         let whole = self.path.is_empty();
         let path = if whole { said!(lang, "The input") } else { format!("`{}`", self.path) };
         match &self.found {
+            FoundInput::DamagedLink => {
+                said!(lang, "The link is cut off or damaged. Copy the whole link again.")
+            }
             FoundInput::Nothing => {
                 said!(
                     lang,

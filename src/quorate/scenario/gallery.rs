@@ -3,6 +3,7 @@
 use super::format::document::SCRIPT_READERS;
 use super::{Scenario, exercises, from_json, to_json};
 use crate::catalogue::{Entry, PROTOCOLS};
+use crate::model::Lang;
 use std::sync::OnceLock;
 
 type NamedScenario = (&'static str, Scenario);
@@ -19,6 +20,15 @@ pub fn gallery() -> &'static [(&'static str, Scenario)] {
         return &[];
     }
     GALLERY.get_or_init(|| documents().filter_map(|(id, text)| Some((id, from_json(text).ok()?))).collect())
+}
+
+/// Returns the one line that says what a gallery scenario teaches. The lines are not part of the scenarios, because
+/// students' work is keyed by a scenario's text.
+#[must_use]
+pub fn gallery_summary(id: &str, lang: Lang) -> Option<&'static str> {
+    let mut lines = include_str!("summaries.txt").lines();
+    let (en, zh) = lines.find_map(|line| line.strip_prefix(id)?.strip_prefix(" | ")?.split_once(" | "))?;
+    Some(if lang == Lang::Zh { zh } else { en })
 }
 
 /// Returns the name and JSON text of every gallery scenario.

@@ -87,7 +87,7 @@ pub(crate) use format::reader::{Fields, JsonCursor, excerpt, excerpt_for_error};
 #[cfg(not(target_arch = "wasm32"))]
 pub use format::schema::schema;
 pub(crate) use format::syntax_hints;
-pub use gallery::{find, gallery, read};
+pub use gallery::{find, gallery, gallery_summary, read};
 pub use layout::View;
 pub(crate) use layout::shadows_node_id;
 pub use limits::*;
@@ -214,6 +214,8 @@ pub struct Scenario {
     pub handout: Option<Handout>,
     /// Whether the run was changed after the story was written, and the author has not checked the story since.
     pub is_outdated: bool,
+    /// Whether the playground opens the file as a sandbox, whose run does not end.
+    pub opens_live: bool,
     /// The annotations that an edit has made invalid, apart from those in story steps.
     pub unfit: Vec<UnfitPart>,
     /// The run of a real cluster, which is played instead of a simulation. A scenario that has one cannot be
@@ -269,6 +271,7 @@ impl Scenario {
             next: String::new(),
             handout: None,
             is_outdated: false,
+            opens_live: false,
             unfit: Vec::new(),
             recording: None,
         }

@@ -87,6 +87,8 @@ pub enum Lesson {
     Answer(usize),
     /// Resumes the goal at this step of the original scenario's story.
     Try(usize),
+    /// Like `Try`, for an attempt that is the reader's own even if it equals the goal's solution.
+    TryOwn(usize),
     /// Applies the goal's solution to the scenario.
     Solve,
     /// Leaves the reader's current goal and restores the run as it was before.
@@ -174,6 +176,11 @@ pub enum Applied {
     },
     /// A live run was opened or rewound. The caller decides whether it plays.
     Restarted,
+    /// Like `Restarted`, but the new cluster does not have the old one's faults, or else its sites.
+    RestartedWithout {
+        /// Whether it is the faults that were dropped.
+        faults: bool,
+    },
 }
 
 /// The reason why a command was not carried out.

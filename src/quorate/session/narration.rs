@@ -309,14 +309,10 @@ impl Session {
     }
 
     /// Resumes a goal of the original scenario's story, if the current scenario is a valid attempt at it.
-    pub(super) fn resume_goal(&mut self, story_step: usize) {
+    pub(super) fn resume_goal(&mut self, story_step: usize, is_own: bool) {
         let mut lesson = ActiveGoal::new(Rc::clone(&self.opened_scenario), story_step);
         if lesson.goal().is_some() && lesson.changed_locked_field(&self.scenario).is_none() {
-            // A secret solution that was opened by URL does not count as revealed to the reader.
-            let shown = lesson.goal().filter(|goal| !goal.secret);
-            let solved = shown.and_then(|goal| lesson.scenario.solved(goal));
-            let is_solved = solved
-                .is_some_and(|solved| solved.without_annotations() == self.scenario.without_annotations());
+            let is_solved = !is_own && lesson.is_public_solution(&self.scenario);
             if self.scenario.is_outdated && self.is_edited() {
                 // The goal holds the lesson.
                 self.scenario = Rc::new(self.scenario.undescribed());
@@ -325,6 +321,15 @@ impl Session {
             self.active_goal = Some(lesson);
             self.rebuild_narration();
         }
+    }
+
+    /// Returns whether the reader has found the very solution that the goal would show.
+    #[must_use]
+    pub fn has_found_solution(&self) -> bool {
+        self.active_goal.as_ref().is_some_and(|task| {
+            !task.revealed_solution.as_ref().is_some_and(|shown| Rc::ptr_eq(shown, &self.scenario))
+                && task.is_public_solution(&self.scenario)
+        })
     }
 
     /// Applies the solution of the current goal.

@@ -65,7 +65,7 @@ impl Narrator {
         };
         let mut own = scenario.manual_actions.clone();
         own.retain(|act| !origin.manual_actions.contains(act));
-        self.narration = narration.with_manual_actions(&own, run);
+        self.narration = narration.with_manual_actions(&own, run).with_opening(scenario.start, run);
         let event = run.moment().1;
         match self.narration.steps().iter().position(|stop| Some(*stop) == last) {
             Some(index) if event == self.narration.steps()[index].event => self.step_index = index,
@@ -337,6 +337,12 @@ pub(super) struct ActiveGoal {
 }
 
 impl ActiveGoal {
+    /// Returns whether an attempt equals the goal's solution. A secret solution cannot have been shown to the reader.
+    pub(super) fn is_public_solution(&self, attempt: &Scenario) -> bool {
+        let solved = self.goal().filter(|goal| !goal.secret).and_then(|goal| self.scenario.solved(goal));
+        solved.is_some_and(|solved| solved.without_annotations() == attempt.without_annotations())
+    }
+
     pub(super) const fn new(scenario: Rc<Scenario>, step_index: usize) -> Self {
         Self {
             scenario,

@@ -1,8 +1,9 @@
 //! Adapts a scenario to a different set of nodes, and deletes what removed nodes did in the run.
 
 use super::bounds;
-use crate::model::NODES_MAX;
+use crate::model::{NODES_MAX, NodeSet};
 use crate::scenario::{NODES_MIN, Scenario, trim_per_node_values};
+use crate::sim::FaultKind;
 
 /// Adapts all weight changes to the current number of nodes and phases.
 fn resize_weight_changes(scenario: &mut Scenario) {
@@ -28,6 +29,7 @@ pub(super) fn set_node_count(scenario: &mut Scenario, count: usize) -> bool {
     }
     // Remove the twins, because the new nodes would take their IDs.
     drop_twins(scenario);
+    extend_link_faults(scenario, count);
     resize_weights(&mut scenario.weights, count);
     // The quorum system was defined for the old number of nodes.
     scenario.quorums = None;
@@ -46,6 +48,24 @@ pub(super) fn set_node_count(scenario: &mut Scenario, count: usize) -> bool {
     }
     prune_removed_nodes(scenario);
     true
+}
+
+/// Extends the faults on all links, or on all links of one node, to the links of the nodes that are about to be added.
+fn extend_link_faults(scenario: &mut Scenario, count: usize) {
+    let all = NodeSet::full(scenario.weights.len());
+    let added = NodeSet::full(count).minus(all);
+    for fault in scenario.fault_lists_mut().flatten() {
+        if let FaultKind::Cut { from, to }
+        | FaultKind::Slow { from, to, .. }
+        | FaultKind::Loss { links: Some((from, to)), .. } = &mut fault.kind
+        {
+            let extended = |own: NodeSet, other: NodeSet| {
+                let is_everyone = own == all || own.len() > 1 && other.len() == 1 && own.or(other) == all;
+                if is_everyone { own.or(added) } else { own }
+            };
+            (*from, *to) = (extended(*from, *to), extended(*to, *from));
+        }
+    }
 }
 
 /// Removes all twins, with their faults and manual actions.

@@ -147,7 +147,8 @@ impl Session {
     fn perform_lesson(&mut self, command: Lesson) -> Result<Applied, Rejected> {
         match command {
             Lesson::Answer(choice) => self.answer(choice),
-            Lesson::Try(story_step) => self.resume_goal(story_step),
+            Lesson::Try(story_step) => self.resume_goal(story_step, false),
+            Lesson::TryOwn(story_step) => self.resume_goal(story_step, true),
             Lesson::Solve => self.apply_goal_solution(),
             Lesson::LeaveGoal if self.active_goal.is_some() => self.return_from_goal_to_story(),
             Lesson::LeaveGoal => {}

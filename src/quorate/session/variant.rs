@@ -62,12 +62,16 @@ impl Session {
         self.is_edited() && !self.is_authoring && self.scenario.is_what_if_of(&self.opened_scenario)
     }
 
-    /// Returns the scenario to save as a file. An attempt at a goal gets the annotations of its lesson.
+    /// Returns the scenario to save as a file. An attempt at a goal gets the annotations of its lesson, and a sandbox
+    /// is marked as one, with its playhead.
     #[must_use]
     pub fn document(&self) -> Scenario {
         let scenario = Scenario::clone(self.scenario());
         match self.active_goal.as_ref().filter(|task| !Rc::ptr_eq(&task.scenario, &self.scenario)) {
             Some(task) => with_outdated_annotations(scenario, &task.scenario),
+            None if self.is_live() => {
+                Scenario { opens_live: true, start: self.playhead_target(), ..scenario }
+            }
             None => scenario,
         }
     }

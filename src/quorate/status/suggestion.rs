@@ -5,9 +5,10 @@ use crate::catalogue::Problem;
 use crate::model::{FOLLOW_TIMER_NAME, NodeId, NodeSet, OutageCause, PROMOTE_TIMER_NAME};
 use crate::verdict::ImpairmentKind;
 use crate::view::weights_matter;
+use std::mem::discriminant;
 
-/// The number of buttons that the panel has for suggestions.
-const SUGGESTIONS_MAX: usize = 2;
+/// The usual number of suggestions. A manual failover can add one to two repairs.
+const SUGGESTION_COUNT: usize = 2;
 
 /// Something to try in the sandbox.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -61,7 +62,7 @@ fn suggest_repair(fault: ImpairmentKind, mut sites: impl Iterator<Item = NodeSet
 }
 
 impl StatusContext<'_> {
-    /// Returns at most two suggestions: a repair if a fault is active, and then experiments.
+    /// Returns the repairs of the latest faults, and then experiments if there is room.
     pub(super) fn suggestions(&self, facts: &StatusFacts) -> Vec<Suggestion> {
         let is_chosen = matches!(facts.state, ServiceState::Chosen(_))
             && facts.new_round_blocker.is_none()
@@ -71,19 +72,29 @@ impl StatusContext<'_> {
         let running = self.running_nodes(|_| true);
         let lost_sites =
             self.scenario.sites.iter().map(|site| site.nodes).filter(|nodes| nodes.and(running).is_empty());
+        let mut repairs = Vec::new();
+        for repair in facts.faults.iter().rev().filter_map(|fault| suggest_repair(*fault, lost_sites.clone()))
+        {
+            // One repair of each kind leaves room for an experiment after several crashes.
+            if repairs.iter().all(|known| discriminant(known) != discriminant(&repair)) {
+                repairs.push(repair);
+            }
+        }
+        let failover = self.suggest_manual_failover(facts);
+        let count = SUGGESTION_COUNT + usize::from(failover.is_some() && repairs.len() > 1);
         let urgent = [
             is_over.then_some(Suggestion::StartAgain),
             is_chosen.then(|| self.next_proposer().map_or(Suggestion::StartAgain, Suggestion::Propose)),
-            self.suggest_manual_failover(facts).or_else(|| {
-                facts.faults.iter().rev().find_map(|fault| suggest_repair(*fault, lost_sites.clone()))
-            }),
+            failover,
+            repairs.first().copied(),
             self.blocking_change(facts).map(Suggestion::UndoChange),
             self.suggest_timing_reset(),
+            repairs.get(1).copied(),
             (is_averaged && !is_over).then_some(Suggestion::StartAgain),
         ];
         let mut all = urgent.into_iter().flatten().chain(self.experiments(facts).filter(|_| !is_over));
         let priority = self.suggest_priority(facts).filter(|_| !is_over);
-        all.next().into_iter().chain(priority).chain(all).take(SUGGESTIONS_MAX).collect()
+        all.next().into_iter().chain(priority).chain(all).take(count).collect()
     }
 
     /// Returns the index of the change of weights that cannot complete because there is no quorum.

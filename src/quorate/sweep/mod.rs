@@ -33,6 +33,7 @@ use axis::invalid_axis_error;
 
 use crate::compare::RunMetrics;
 use crate::model::{Fingerprint, Op, Time};
+use crate::scenario::EventPattern;
 use crate::scenario::{
     Claim, FoundInput, InputError, LocalizedText, Scenario, SweepSpec, from_json, to_json, words,
 };
@@ -57,6 +58,16 @@ pub struct TimedInterval {
 }
 
 impl TimedInterval {
+    /// Returns whether the interval lasts from a fault to a new leader, although no outage begins with that fault.
+    fn needs_no_election(&self, run: &dyn SimulatedRun, summary: &RunSummary) -> bool {
+        let is_leader = |role: u8| run.spec().roles[usize::from(role)].is_stable_leader();
+        let fault = self.from.filter(|from| matches!(from.what, EventPattern::Fault { .. }));
+        matches!(self.to.what, EventPattern::Role { role, .. } if is_leader(role))
+            && fault
+                .and_then(|fault| fault.true_from(run, 0))
+                .is_some_and(|(at, _)| summary.outages.iter().all(|outage| outage.start_time() != at))
+    }
+
     /// Returns the times of the start and end events, or `None` if either does not occur.
     fn find_bounds(&self, run: &dyn SimulatedRun) -> Option<(Time, Time)> {
         let (from, event) = match &self.from {
@@ -91,6 +102,9 @@ pub struct Sample {
     pub written: Option<u32>,
     /// Median latency of answered reads, in µs.
     pub read_us: Option<u64>,
+    /// Whether the sweep times an election after a fault, but that fault did not take away a working leader.
+    #[serde(skip)]
+    pub needs_no_election: bool,
     /// The run's metrics, which are the same as those in a protocol comparison.
     #[serde(flatten)]
     pub figures: RunMetrics,
@@ -445,6 +459,9 @@ impl Sweep {
             sent: count(RecordKind::Send),
             written: count(RecordKind::Written),
             read_us: reads.get(reads.len().saturating_sub(1) / 2).copied(),
+            needs_no_election: self
+                .timed_interval
+                .is_some_and(|clock| clock.needs_no_election(run, &summary)),
             figures,
         };
         verdict.lagging_nodes = verdict.lagging_nodes.or(crate::check::cut_off_at_end(run));

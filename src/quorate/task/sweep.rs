@@ -42,6 +42,8 @@ pub struct SweepRow {
     pub times: Vec<(f64, u64)>,
     /// The number of runs that have a measured duration.
     pub timed: u64,
+    /// The number of runs that are not timed, because their fault needed no election.
+    pub without_election: u64,
     /// Results from a publication, each paired with the simulated result.
     pub published: Vec<ReproducedResult>,
 }
@@ -153,8 +155,10 @@ impl SweepTask {
         published: Option<&Vec<(SweepStatistic, f64)>>,
     ) -> Option<SweepRow> {
         let group = group_samples(samples.iter().cloned()).into_iter().next()?;
+        let counted = samples.iter().filter(|sample| !sample.needs_no_election);
+        let without_election = (samples.len() - counted.clone().count()) as u64;
         let mut times: Vec<(f64, u64)> =
-            samples.iter().filter_map(|sample| Some((sample.ms?, sample.point))).collect();
+            counted.filter_map(|sample| Some((sample.ms?, sample.point))).collect();
         times.sort_by(|one, other| one.0.total_cmp(&other.0));
         let timed = times.len();
         let step = timed.div_ceil(DURATIONS_PER_ROW_MAX).max(1);
@@ -185,6 +189,7 @@ impl SweepTask {
             figures: SweepMetric::ALL.map(statistics).to_vec(),
             times: thinned.map(|(_, time)| *time).collect(),
             timed: timed as u64,
+            without_election,
             published: published.into_iter().flatten().map(repeated).collect(),
         })
     }

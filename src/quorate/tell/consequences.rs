@@ -236,11 +236,7 @@ pub(super) fn extend_caption(
         write.ended_at() == Some(record.at()) && acknowledgement_event(write, run) == Some(event)
     });
     for value in lost.filter_map(|write| write.operation.command.op.value()) {
-        text.push(said!(
-            lang,
-            "The write of “{value}” is acknowledged to the client, but it will be lost later.",
-            value
-        ));
+        text.push(said!(lang, "The write of “{value}” is acknowledged to the client.", value));
     }
     if text.is_empty() {
         details.extend(explain_tolerated_fault(&summary, event, run, lang));

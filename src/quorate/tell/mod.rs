@@ -259,6 +259,15 @@ impl Narration {
         self
     }
 
+    /// Adds the title as a step at `start` if the first caption comes later, so that no caption is shown before its time.
+    pub(crate) fn with_opening(mut self, start: Time, run: &dyn SimulatedRun) -> Self {
+        if self.steps.first().is_some_and(|first| first.at > start) {
+            let event = run.trace().events_until(start);
+            self.steps.insert(0, NarrationStep { at: start, event, said: NarrationSubject::Title });
+        }
+        self
+    }
+
     /// Creates a narration by sorting the steps by event. The sort is stable.
     fn from_unsorted_steps(mut steps: Vec<NarrationStep>, run: &dyn SimulatedRun) -> Self {
         steps.sort_by_cached_key(|step| u64::from(step.event));

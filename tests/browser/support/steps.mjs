@@ -170,7 +170,7 @@ export async function addFault(page, kind) {
   await press(page, kind);
 }
 
-/** Unfolds the weights and thresholds as numbers. */
+/** Unfolds the analysis of the weights. */
 export async function unfoldWeights(page) {
   const fold = setup(page).locator("details", { has: page.getByRole("heading", { name: "Quorum weights" }) });
   if ((await fold.getAttribute("open")) === null) await fold.locator("summary").first().click();
@@ -183,8 +183,7 @@ export const votesOf = (page, name) => page.getByRole("slider", { name: `${name}
 
 /** Types a weight into its box. */
 export async function weigh(page, name, weight) {
-  await unfoldWeights(page);
-  const box = setup(page).getByRole("spinbutton", { name: `Weight of ${name}`, exact: true });
+  const box = page.getByRole("spinbutton", { name: `Weight of ${name}`, exact: true });
   await box.fill(String(weight));
   await box.press("Enter");
 }
@@ -231,4 +230,18 @@ export async function persistenceRequests(page) {
     };
   });
   return () => page.evaluate(() => window.persistenceRequests);
+}
+
+/** A button by its whole name. */
+export const button = (scope, name) => scope.getByRole("button", { name, exact: true });
+
+/** Reveals the controls of a story. */
+export const changeThisRun = (page) => button(page, "Change this run").click();
+
+/** Drags the mouse from one point to another. */
+export async function drag(page, from, to) {
+  await page.mouse.move(...from);
+  await page.mouse.down();
+  await page.mouse.move(...to, { steps: 8 });
+  await page.mouse.up();
 }

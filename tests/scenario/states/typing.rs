@@ -91,6 +91,23 @@ fn an_empty_cell_is_a_hole() {
 }
 
 #[test]
+fn a_label_in_its_own_cell_shifts_no_slot() {
+    let tables = ["| (a) | 1 | 2 |\n| (b) | | 2 |", "| S1: | 1 | 2 |\n| S2: | | 2 |"];
+    assert_read("multi-paxos", "1 2 / - 2", &tables);
+}
+
+#[test]
+fn the_leader_can_be_labelled_in_the_usual_ways() {
+    let rows = [
+        "leader 5 6\n(a) 5",
+        "L: 5 6\na: 5",
+        "S1 (leader): 5 6\nS2 (follower): 5",
+        "| S1 (leader) | 5 | 6 |\n| S2 | 5 |",
+    ];
+    assert_read("raft", "5 6 / 5", &rows);
+}
+
+#[test]
 fn proposals_are_read_from_lists_and_tables() {
     assert_read(
         "paxos",

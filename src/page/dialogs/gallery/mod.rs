@@ -12,15 +12,13 @@ use crate::controls::book::{base_url, render_essay_link};
 use crate::host::url_options::search_query;
 use crate::host::{DialogKind, PanelProps, storage};
 use crate::platform::dom;
-use crate::words::intro_story_title;
 use crate::words::{self, localize};
 use book::BookResults;
 use quorate::lookup::{self, SearchItem, SearchItemKind};
 use quorate::model::Lang;
-use quorate::scenario::{GalleryTour, Scenario, gallery};
+use quorate::scenario::{GalleryTour, Scenario, gallery, gallery_summary};
 use quorate::session::Open;
 use quorate::survive::System;
-use quorate::tell::first_sentence;
 use sections::{render_protocol_sections, render_section};
 use thumbnail::Thumbnail;
 use wasm_bindgen::JsCast as _;
@@ -135,7 +133,7 @@ fn render_search_results(props: &GalleryProps, query: &str, found: &[SearchItem]
                 <div>{ shelves(true) }</div>
                 <p role="status" class={scenarios.is_empty().then_some("gallery-none")} hidden={has_shelf && scenarios.is_empty()}>{ count }</p>
                 <div>{ nearest }</div>
-                <ul class="gallery-cards">{ for scenarios.iter().map(|it| render_scenario_card(props, it.title.get(lang), it, it)) }</ul>
+                <ul class="gallery-cards">{ for scenarios.iter().map(|it| render_scenario_card(props, it)) }</ul>
                 <div>{ shelves(false) }</div>
             </BookResults>
         </section>
@@ -146,16 +144,7 @@ fn render_search_results(props: &GalleryProps, query: &str, found: &[SearchItem]
 fn render_starter_sections(props: &GalleryProps) -> Html {
     let lang = props.panel.lang;
     let cards = |scenarios: &[&Scenario]| {
-        let named = |scenario: &&Scenario| {
-            let title = intro_story_title(scenario, lang);
-            render_scenario_card(
-                props,
-                title.as_deref().unwrap_or(scenario.title.get(lang)),
-                scenario,
-                scenario,
-            )
-        };
-        html! { <ul class="gallery-cards">{ for scenarios.iter().map(named) }</ul> }
+        html! { <ul class="gallery-cards">{ for scenarios.iter().map(|own| render_scenario_card(props, own)) }</ul> }
     };
     let all = GalleryTour::Start.scenarios();
     let led = std::iter::successors(all.first().copied(), |last| quorate::scenario::find(&last.next));
@@ -206,17 +195,21 @@ fn open_scenario_on_click(props: &GalleryProps, scenario: &Scenario) -> Callback
     })
 }
 
-/// Renders a card that opens the scenario `opened` and takes its description from `shown`.
-fn render_scenario_card(props: &GalleryProps, title: &str, shown: &Scenario, opened: &Scenario) -> Html {
-    let lang: Lang = props.panel.lang;
-    let current =
-        props.panel.host.read(|session| !opened.id.is_empty() && session.scenario().id == opened.id);
+/// Renders the card of a gallery scenario, which says what it teaches.
+fn render_scenario_card(props: &GalleryProps, scenario: &Scenario) -> Html {
+    let lang = props.panel.lang;
+    render_card(
+        props,
+        scenario.title.get(lang),
+        gallery_summary(&scenario.id, lang).unwrap_or_default(),
+        scenario,
+    )
+}
+
+fn render_card(props: &GalleryProps, title: &str, line: &str, shown: &Scenario) -> Html {
+    let lang = props.panel.lang;
+    let current = props.panel.host.read(|session| !shown.id.is_empty() && session.scenario().id == shown.id);
     let name = shown.spec().name.get(lang);
-    // A story's first caption introduces its problem, so it serves as the description.
-    let line = match shown.story.first() {
-        Some(story_step) => story_step.say.get(lang),
-        None => first_sentence(shown.text.get(lang)),
-    };
     let (all, reached) = (shown.goals().count(), storage::reached_goal_count(&shown.id));
     let goals = (reached > 0 && all > 0).then(|| {
         let (n, all) = (reached.min(all).to_string(), all.to_string());
@@ -225,11 +218,11 @@ fn render_scenario_card(props: &GalleryProps, title: &str, shown: &Scenario, ope
     let badge = current.then(|| html! { <span class="pill">{ words::OPEN_NOW.get(lang) }</span> });
     html! {
         <li key={format!("{}{title}", shown.id)}>
-            <button type="button" class={classes!("gallery-card", current.then_some("current"))} onclick={open_scenario_on_click(props, opened)}>
-                <Thumbnail scenario={opened.clone()} {lang} />
+            <button type="button" class={classes!("gallery-card", current.then_some("current"))} onclick={open_scenario_on_click(props, shown)}>
+                <Thumbnail scenario={shown.clone()} {lang} />
                 <span class="gallery-title"><b>{ title.to_owned() }</b><span>{ badge }</span></span>
                 <span class="gallery-text">{ line.to_owned() }</span>
-                <small>{ name }{ for goals }</small>
+                <small>if !shown.story.is_empty() { <span class="story-mark">{ words::VIEW_STORY.get(lang) }</span>{ " " } }{ name }{ for goals }</small>
             </button>
         </li>
     }

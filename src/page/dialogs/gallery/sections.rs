@@ -1,11 +1,11 @@
 //! The gallery's sections. Each is headed by a question and lists the protocols that answer it.
 
 use super::about::render_protocol_info;
-use super::{GalleryProps, open_scenario_on_click, render_scenario_card};
+use super::{GalleryProps, open_scenario_on_click, render_card, render_scenario_card};
 use crate::words::{self, localize};
 use quorate::catalogue::{Entry, PROTOCOLS, Problem};
 use quorate::model::Text;
-use quorate::scenario::{GalleryTour, LocalizedText, Scenario, gallery};
+use quorate::scenario::{GalleryTour, Scenario, gallery};
 use quorate::tell::first_sentence;
 use yew::prelude::*;
 
@@ -76,7 +76,7 @@ struct ExpandableRowProps {
 fn ExpandableRow(ExpandableRowProps { props, row }: &ExpandableRowProps) -> Html {
     let lang = props.panel.lang;
     let is_open = use_state_eq(|| false);
-    let (name, line, scenarios, entry) = match *row {
+    let (name, line, mut scenarios, entry) = match *row {
         GalleryRow::ScenarioCollection(GalleryTour::Famous) => {
             (words::PATH_FAMOUS, words::PATH_FAMOUS_TEXT, GalleryTour::Famous.scenarios(), None)
         }
@@ -89,9 +89,11 @@ fn ExpandableRow(ExpandableRowProps { props, row }: &ExpandableRowProps) -> Html
             (entry.spec.name, entry.spec.summary, own.collect(), Some(entry))
         }
     };
+    // Written stories come before the scenarios that are narrated automatically.
+    scenarios.sort_by_key(|scenario| scenario.story.is_empty());
     let (name, line) = (name.get(lang), first_sentence(line.get(lang)));
     let inside = is_open.then(|| {
-        let own = scenarios.iter().map(|scenario| render_scenario_card(props, scenario.title.get(lang), scenario, scenario));
+        let own = scenarios.iter().map(|scenario| render_scenario_card(props, scenario));
         let (sandbox, empty) = entry.map(|entry| (super::sandbox::render_card(props, entry), render_empty_cluster_card(props, entry))).unzip();
         html! { <><ul class="gallery-cards">{ for sandbox.into_iter().chain(own).chain(empty) }</ul>{ entry.map(|entry| render_protocol_info(entry, lang)) }</> }
     });
@@ -120,12 +122,6 @@ fn ExpandableRow(ExpandableRowProps { props, row }: &ExpandableRowProps) -> Html
 /// Renders the card for a cluster that runs the protocol with no clients or faults.
 fn render_empty_cluster_card(props: &GalleryProps, entry: &'static Entry) -> Html {
     let (lang, opened) = (props.panel.lang, Scenario { clients: Vec::new(), ..Scenario::plain(entry, 5) });
-    let shown =
-        Scenario { text: LocalizedText::new(words::GALLERY_EMPTY_TEXT.get(lang), ""), ..opened.clone() };
-    render_scenario_card(
-        props,
-        &localize(words::GALLERY_EMPTY, lang, &[("protocol", entry.spec.name.get(lang))]),
-        &shown,
-        &opened,
-    )
+    let title = localize(words::GALLERY_EMPTY, lang, &[("protocol", entry.spec.name.get(lang))]);
+    render_card(props, &title, words::GALLERY_EMPTY_TEXT.get(lang), &opened)
 }

@@ -26,7 +26,8 @@ pub(super) fn render_cdf_chart(rows: &[SweepRow], open: &Callback<(usize, u64)>,
     let x = move |ms: f64| LEFT_AND_BOTTOM_MARGINS.0 + (ms / axis_max_ms).min(1.0) * wide;
     let y = move |share: f64| 4.0 + (1.0 - share) * (high - 4.0);
     let share = |row: &SweepRow, place: usize| {
-        (place + 1) as f64 / row.times.len() as f64 * row.timed as f64 / row.runs.max(1) as f64
+        (place + 1) as f64 / row.times.len() as f64 * row.timed as f64
+            / (row.runs - row.without_election).max(1) as f64
     };
     let curve = |(place, row): &(usize, &SweepRow)| {
         let point = |(at, (ms, _)): (usize, &(f64, u64))| {

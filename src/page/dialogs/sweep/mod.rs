@@ -9,8 +9,8 @@ use self::bars::{SweepBars, metric_label_and_unit};
 use self::curves::render_cdf_chart;
 use self::tables::{grid_axes, render_grid, render_table};
 use super::search::{
-    SearchProps, cancel_button, error_message, format_count, render_icon_button, render_search_title,
-    render_skipped_checks, screen_reader_status,
+    SearchProps, cancel_button, error_message, format_count, open_revision, render_icon_button,
+    render_own_results, render_search_title, render_skipped_checks, screen_reader_status, use_form_state,
 };
 use crate::canvas::words::LEADS_FIRST;
 use crate::controls::icons::Icon;
@@ -161,9 +161,9 @@ pub(crate) fn SweepTab(props: &SearchProps) -> Html {
     use_searches(&props.searches);
     let (host, lang) = (&props.panel.host, props.panel.lang);
     let scenario = host.read(|session| Rc::clone(session.focused().scenario()));
-    let form = use_state(|| SweepForm { seed_count: 200, ..SweepForm::default() });
-    let metric = use_state_eq(|| None);
-    let is_own = use_state(|| scenario.sweep.is_some());
+    let form = use_form_state(host, "sweep", || SweepForm { seed_count: 200, ..SweepForm::default() });
+    let metric = use_form_state(host, "metric", || None);
+    let is_own = use_form_state(host, "own sweep", || scenario.sweep.is_some());
     let search = props.searches.get(SearchKind::Sweep);
     let is_running = search.as_ref().is_some_and(|search| search.status == SearchStatus::Running);
     let start = {
@@ -179,7 +179,12 @@ pub(crate) fn SweepTab(props: &SearchProps) -> Html {
                 };
                 (session.extend_sweep(&document).unwrap_or(document), LocalizedText::each(title))
             });
-            searches.start(SearchKind::Sweep, TaskRequest::Sweep(SweepRequest { document }), subject);
+            searches.start(
+                SearchKind::Sweep,
+                TaskRequest::Sweep(SweepRequest { document }),
+                subject,
+                open_revision(&host),
+            );
         })
     };
     let other = {
@@ -200,7 +205,7 @@ pub(crate) fn SweepTab(props: &SearchProps) -> Html {
                 // The button stays the same element, so that it keeps the focus when its meaning changes.
                 { if is_running { cancel_button(props, SearchKind::Sweep) } else if !*is_own && form.has_duplicate_field() { html! { <p class="trouble" role="alert">{ texts::SAME_FIELD.get(lang) }</p> } } else { render_icon_button(lang, name, Icon::Play, search.is_none(), start) } }
             </div>
-            <div>{ search.map(|search| render_status(props, &search, &metric)) }</div>
+            <div>{ search.map(|search| render_own_results(props, &search, render_status(props, &search, &metric))) }</div>
             <PublishedExperiments host={host.clone()} {lang} on_open={is_own.setter()} />
         </div>
     }
@@ -396,11 +401,21 @@ fn render_status(props: &SearchProps, search: &BackgroundSearch, metric: &Chosen
             { render_search_title(search, lang) }
             <p class="search-said" aria-hidden="true">{ status.clone() }</p>
             <div class="search-line">{ is_running.then(|| render_progress_bar(lang, texts::SWEEP, Some(*done as f64 / (*of).max(1) as f64))) }</div>
+            <p class="hint">{ describe_uncounted_runs(rows, lang) }</p>
             <SweepResults host={props.panel.host.clone()} rows={rows.clone()} {document} {open} metric={metric.clone()} {lang} />
             <div>{ render_skipped_checks(props) }</div>
             <p class="hint">{ texts::ELSEWHERE.get(lang) }{ " " }<button class="text-button" type="button" onclick={save}>{ texts::SAVE.get(lang) }</button></p>
         </div>
     }
+}
+
+/// Says how many runs have no time until a new leader, because they needed no election.
+fn describe_uncounted_runs(rows: &[SweepRow], lang: Lang) -> Option<String> {
+    let (count, all) =
+        rows.iter().fold((0, 0), |(count, all), row| (count + row.without_election, all + row.runs));
+    (count > 0).then(|| {
+        localize(texts::NO_ELECTION, lang, &[("n", &format_count(count)), ("m", &format_count(all))])
+    })
 }
 
 #[derive(PartialEq, Properties)]

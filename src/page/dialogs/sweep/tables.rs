@@ -58,7 +58,7 @@ fn render_published_comparison(
 /// Returns the given percentile of a row's durations in ms, and the run that produced it. Returns `None` if too few
 /// runs have a duration.
 fn quantile(row: &SweepRow, percent: u64) -> Option<(f64, u64)> {
-    let index = (row.runs * percent).div_ceil(100).max(1) - 1;
+    let index = ((row.runs - row.without_election) * percent).div_ceil(100).max(1) - 1;
     (index < row.timed)
         .then(|| row.times.get((index as usize * row.times.len()) / row.timed.max(1) as usize).copied())?
 }
@@ -81,6 +81,7 @@ pub(super) fn render_table(
 ) -> Html {
     let fields = varied_field_paths(rows);
     let is_timed = rows.iter().any(|row| row.timed > 0);
+    let has_uncounted = rows.iter().any(|row| row.without_election > 0);
     let is_published = rows.iter().any(|row| !row.published.is_empty());
     let opens = |place: usize, run: u64, text: String, class: &'static str| {
         let open = open.clone();
@@ -93,9 +94,10 @@ pub(super) fn render_table(
             .then(|| format!("sweep-key hue-{}", 1 + place / step % CURVES_MAX));
         let time = |percent: u64| match quantile(row, percent) {
             Some((ms, run)) => opens(place, run, format!("{} ms", words::format_number(ms, 1)), ""),
+            None if row.without_election == row.runs => "–".into(),
             // Too few runs have a measured duration for this percentile.
             None => {
-                html! { { localize(texts::ONLY, lang, &[("n", &format_count(row.timed)), ("m", &format_count(row.runs))]) } }
+                html! { { localize(texts::ONLY, lang, &[("n", &format_count(row.timed)), ("m", &format_count(row.runs - row.without_election))]) } }
             }
         };
         let statistics = metric.map(|metric| match row.figures[metric as usize] {
@@ -109,6 +111,7 @@ pub(super) fn render_table(
             <tr key={place}>
                 { for fields.iter().map(|field| html! { <th key={(*field).to_owned()} scope="row"><i class={hue.clone()} />{ format_field_value(row, field) }</th> }) }
                 <td>{ opens(place, row.worst().1, describe_outcomes(row, lang), row_css_class(row)) }</td>
+                if has_uncounted { <td>{ format_count(row.without_election) }</td> }
                 if is_timed { <td>{ time(50) }</td><td>{ time(90) }</td> }
                 { statistics }
                 if is_published { <td class="sweep-theirs">{ for published }</td> }
@@ -121,6 +124,7 @@ pub(super) fn render_table(
                 <thead><tr>
                     { for fields.iter().map(|field| html! { <th key={(*field).to_owned()} scope="col">{ field_label(field) }</th> }) }
                     <th scope="col">{ texts::COL_OUTCOME.get(lang) }</th>
+                    if has_uncounted { <th scope="col">{ texts::COL_NO_ELECTION.get(lang) }</th> }
                     if is_timed { <th scope="col">{ texts::COL_MEDIAN.get(lang) }</th><th scope="col">{ texts::COL_NINETY.get(lang) }</th> }
                     if let Some(metric) = metric {
                         for name in [texts::COL_LEAST, texts::COL_MEDIAN, texts::COL_MEAN, texts::COL_MOST] {

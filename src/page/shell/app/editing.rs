@@ -5,7 +5,7 @@ use crate::canvas::words::NAME_UNFIT;
 use crate::host::{Host, LazyFunctions as Hosted};
 use crate::setup::render_deciding_settings;
 use crate::stage::popover::render_menu;
-use crate::watch::{describe_editable_fields, render_goal_card, render_goal_tools};
+use crate::watch::{describe_editable_fields, render_goal_card};
 use crate::words::{self, localize};
 use quorate::model::Lang;
 use quorate::scenario::Scenario;
@@ -22,13 +22,12 @@ pub(super) const PANEL_FUNCTIONS: Hosted = Hosted {
     render_changes_table: crate::changes::render_table,
     render_live_actions: crate::sandbox::render_live_actions,
     render_live_conditions: crate::sandbox::render_conditions,
-    describe_change_cause: crate::changes::describe_cause,
-    render_outcome_bar: crate::timeline::outcome_bar::render_outcome_bar,
+    render_what_if: crate::timeline::outcome_bar::render_what_if,
+    render_weight_input: crate::watch::render_weight_input,
     node_that_can_fork_alone: Scenario::node_that_can_fork_alone,
     caption_for_frame: quorate::view::caption,
     render_deciding_setting: render_deciding_settings,
     render_goal: render_goal_card,
-    render_goal_controls: render_goal_tools,
     render_earlier_answer: crate::watch::render_earlier_answer,
     prepare_sequence_figure: super::sequence::prepare_figure,
 };
@@ -37,6 +36,11 @@ pub(super) const PANEL_FUNCTIONS: Hosted = Hosted {
 fn perform(host: &Host, session: &mut Session, command: Command) {
     if !keeps_outcome_bar(&command) {
         host.active_parameter().parameter.take();
+    }
+    let is_reverted =
+        matches!(command, Command::History(History::Revert)) && session.interrupted_lesson().is_none();
+    if is_reverted || matches!(command, Command::Open(_)) {
+        host.reset_disclosure();
     }
     // The open lesson, if its author is recording the solution to a goal.
     let recorded = session.recording_goal_index().map(|_| Rc::clone(session.opened()));
@@ -60,6 +64,11 @@ fn perform(host: &Host, session: &mut Session, command: Command) {
             host.notify(localize(text, lang, &[("node", &host.node_name(node))]));
         }
         Ok(Applied::Restarted) => crate::shell::opening::play_if_live(session),
+        Ok(Applied::RestartedWithout { faults }) => {
+            crate::shell::opening::play_if_live(session);
+            let text = if faults { words::FAULTS_DROPPED } else { words::SITES_DROPPED };
+            host.notify(text.get(lang));
+        }
         Err(Rejected::Locked(_)) => host.show_error(describe_lock(session, lang)),
         Err(Rejected::InvalidName(error)) => {
             host.show_error(localize(NAME_UNFIT, lang, &[("what", error.expected.get(lang))]))

@@ -18,6 +18,13 @@ pub(super) fn add_window_listeners(ctx: &Context<App>, host: &Host) -> Vec<Liste
             link.send_message(Msg::KeyDown(event));
         }
     }));
+    let link = ctx.link().clone();
+    list.push(Listener::capturing(&window, "keydown", move |event| {
+        if let Some(event) = event.dyn_into().ok().filter(crate::shell::keys::is_from_clicker) {
+            event.stop_propagation();
+            link.send_message(Msg::KeyDown(event));
+        }
+    }));
     if let Ok(Some(query)) = window.match_media("(prefers-color-scheme: dark)") {
         let recoloured = host.clone();
         list.push(Listener::new(&query, "change", move |_| recoloured.on_theme_changed()));

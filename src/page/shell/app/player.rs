@@ -97,7 +97,7 @@ fn view(app: &App, ctx: &Context<App>) -> Html {
             <EmbeddedFigure panel={app.panel_props()} trace={app.trace_digest()}>{ render_embed_bar(app) }{ app.view_overlays(ctx) }</EmbeddedFigure>
         };
     }
-    app.view_narrated(ctx, Some(render_embed_bar(app)), None)
+    app.view_page(ctx, render_embed_bar(app), app.view_stage(watch::StagePanels::default()))
 }
 
 /// Renders the toolbar above an embedded run.
@@ -113,6 +113,8 @@ fn on_session_change(app: &mut App) {
         app.last_checked_story = Rc::downgrade(&opened);
         app.toasts.is_question_closed = false;
         if let Some(parameter) = links::parse_outcome_bar_parameter(&dom::url_fragment()) {
+            app.host.disclosure().controls.set(true);
+            app.host.disclosure().outcomes.set(true);
             app.host.set_active_parameter(parameter, false);
         }
         spawn_local(review::report_story_errors(app.host.clone(), opened));

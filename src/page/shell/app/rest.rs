@@ -4,6 +4,7 @@
 
 use super::{App, Msg, player};
 use crate::class::{self, ClassDialogProps};
+use crate::controls::SegmentedControl;
 use crate::dialogs::embed::EmbedDialog;
 use crate::dialogs::find;
 use crate::dialogs::gallery::Gallery;
@@ -13,7 +14,7 @@ use crate::host::mode::{PageMode, models_real_cluster};
 use crate::host::searches::{SearchKind, Searches};
 use crate::host::url_options::{EmbedControls, EmbedView};
 use crate::host::{ClassroomDialog, DialogKind, Host, InspectorTab, Page, ShellRequest};
-use crate::inspector::{Inspector, protocol_has_logs};
+use crate::inspector::Inspector;
 use crate::lesson::{LessonEditor, SolutionRecorder};
 use crate::platform::dom::{self, Timeout};
 use crate::platform::parts::{self, Missing, later};
@@ -24,14 +25,13 @@ use crate::shell::embed::EmbeddedStill;
 use crate::shell::files::open_files;
 use crate::shell::header::TOOLS_BUTTON_ID;
 use crate::shell::keys::KeysHelp;
-use crate::shell::nav::{ActivePanel, PhoneNav, render_code_column_switch};
 use crate::shell::opening::{self, InitialSession, OpenError};
-use crate::shell::status::render_status;
+use crate::shell::status::HeaderStatus;
 use crate::shell::tools::{ToolsMenu, dialog_needs_simulation};
 use crate::stage::run_diagrams::RunDiagrams;
 use crate::survive::{self, FaultTolerancePanel};
-use crate::timeline::Timeline;
-use crate::watch::{PresenterOverlayView, TimeBarView, VotesPanel};
+use crate::timeline::{Timeline, lanes};
+use crate::watch::{PresenterOverlayView, StagePanels, TimeBarView};
 use crate::words::{self, localize};
 use quorate::model::late::{FunctionTable, LazyTable};
 use quorate::model::{Lang, Time};
@@ -64,8 +64,6 @@ pub(super) struct FullPageFunctions {
     pub(super) view: fn(&App, &Context<App>) -> Html,
     /// Renders the run status and the tools menu for the header.
     pub(super) view_header_items: fn(&App) -> (Html, Html),
-    /// Renders the time bar, which embeds do not have.
-    pub(super) view_time_bar: fn(&App) -> Html,
     /// Renders the open dialog and the presenter's overlay.
     pub(super) view_overlays: fn(&App, &Context<App>) -> Html,
     /// Reacts to changes in the session. The flag says whether the user has just acted.
@@ -82,7 +80,6 @@ impl FunctionTable for FullPageFunctions {
         update,
         view,
         view_header_items,
-        view_time_bar: |app| html! { <TimeBarView ..app.panel_props() /> },
         view_overlays,
         on_session_change,
         start_page: |root| spawn_local(start_page(root)),
@@ -163,12 +160,7 @@ fn update(app: &mut App, msg: Msg) {
             }
         }
         Msg::SelectTab(tab) => app.tab = tab,
-        Msg::Navigate(sheet, tab) => {
-            app.active_panel = sheet;
-            app.tab = tab.unwrap_or(app.tab);
-            set_editing_lesson(app, app.is_editing_lesson && tab.is_none());
-            app.host.refresh();
-        }
+        Msg::ShowCode(shows_code) => app.shows_code = shows_code,
         Msg::UrlChanged => on_url_change(app),
         Msg::WriteUrl => {
             app.url_write_timer = None;
@@ -297,9 +289,7 @@ fn show_dialog(app: &mut App, shown: DialogKind) {
         }
         DialogKind::LessonEditor => {
             app.open_dialog = None;
-            let is_seen = app.is_editing_lesson
-                && app.mode == PageMode::Details
-                && app.active_panel != ActivePanel::Diagram;
+            let is_seen = app.is_editing_lesson && app.mode == PageMode::Details && !app.shows_code;
             set_lesson_editor_open(app, !is_seen);
         }
         dialog => {
@@ -327,7 +317,7 @@ fn set_lesson_editor_open(app: &mut App, is_open: bool) {
         }
         leave_goal(app);
     }
-    app.active_panel = if is_open { ActivePanel::Lesson } else { ActivePanel::Diagram };
+    app.shows_code = !is_open;
     dom::focus_soon(if is_open { "lesson" } else { TOOLS_BUTTON_ID }.to_owned());
     app.host.repaint();
 }
@@ -350,13 +340,13 @@ fn on_host_request(app: &mut App, request: ShellRequest) {
     match request {
         ShellRequest::ShowDialog(shown) => show_dialog(app, shown),
         ShellRequest::ShowInspectorTab(tab) => {
-            app.tab = tab;
-            app.active_panel = ActivePanel::Inspector;
+            (app.tab, app.shows_code) = (tab, false);
+            dom::run_after(30, || dom::scroll_into_view("inspector-panel"));
             set_editing_lesson(app, false);
         }
         ShellRequest::ShowDiagram => {
             app.host.set_live_suspended(false);
-            (app.open_dialog, app.active_panel) = (None, ActivePanel::Diagram);
+            (app.open_dialog, app.shows_code) = (None, true);
             set_editing_lesson(app, false);
             app.set_mode(PageMode::Details);
         }
@@ -364,7 +354,7 @@ fn on_host_request(app: &mut App, request: ShellRequest) {
             app.host.set_live_suspended(false);
             app.open_dialog = None;
             set_editing_lesson(app, false);
-            app.set_mode(PageMode::Watch);
+            app.set_mode(if app.mode == PageMode::Present { app.mode } else { PageMode::Watch });
         }
         ShellRequest::ShowLessonEditor(step) => {
             set_lesson_editor_open(app, true);
@@ -404,109 +394,83 @@ fn view_header_items(app: &App) -> (Html, Html) {
         />
     };
     // There is no verdict while the starting state is being edited.
+    let panel = if app.mode == PageMode::Details { app.panel_props() } else { app.column_props() };
     let status = (!host.read(Session::is_state_editor_shown))
-        .then(|| render_status(&app.panel_props(), &app.searches));
+        .then(|| html! { <HeaderStatus {panel} searches={app.searches.clone()} /> });
     (status.unwrap_or_default(), tools)
 }
 
 fn view(app: &App, ctx: &Context<App>) -> Html {
-    let has_details = app.mode == PageMode::Details && !app.url_options.is_embedded;
-    if app.host.read(if has_details {
+    let (host, is_embedded) = (&app.host, app.url_options.is_embedded);
+    let top = if is_embedded { player::render_embed_bar(app) } else { app.view_header() };
+    let has_details = app.mode == PageMode::Details && !is_embedded;
+    if host.read(if has_details {
         Session::has_invalid_starting_state
     } else {
         Session::is_state_editor_shown
     }) {
-        let top = if app.url_options.is_embedded { player::render_embed_bar(app) } else { app.view_header() };
-        return app.view_page(ctx, top, html! { <crate::state::StateEditor ..app.panel_props() /> }, None);
+        return app.view_page(ctx, top, html! { <crate::state::StateEditor ..app.panel_props() /> });
     }
+    if let Some(view) = app.url_options.view.filter(|_| is_embedded) {
+        return view_embedded_part(app, ctx, view, top);
+    }
+    let (panel, code) = (app.panel_props(), script::render_code_panel(app.panel_props()));
     let table =
-        app.host.read(models_real_cluster).then(|| html! { <FaultTolerancePanel ..app.panel_props() /> });
-    let side = table
-        .or_else(|| script::render_code_panel(app.panel_props()).filter(|_| app.mode == PageMode::Watch));
-    if !app.url_options.is_embedded && app.mode == PageMode::Details {
-        return view_workbench(app, ctx, app.view_header());
-    } else if !app.url_options.is_embedded {
-        return app.view_narrated(ctx, None, side);
+        host.read(models_real_cluster).then(|| html! { <FaultTolerancePanel ..app.column_props() /> });
+    let mut panels = StagePanels {
+        time_bar: Some(html! { <TimeBarView ..panel.clone() /> }),
+        side: code.clone().filter(|_| app.mode == PageMode::Watch),
+        column: table.or_else(|| crate::sandbox::render_leader_card(host)),
+        ..StagePanels::default()
+    };
+    if app.mode == PageMode::Details {
+        let shows_inspector = !app.is_editing_lesson && (code.is_none() || !app.shows_code);
+        // Show the logs in only one place, unless the inspector is far below the diagram.
+        let has_logs_beside = shows_inspector
+            && app.tab == InspectorTab::Logs
+            && dom::matches_media_query("(min-width: 761px)");
+        panels.column = Some(html! {
+            <section class="panel page-setup" aria-label={words::SETUP.get(panel.lang)}><SetupPanel ..app.column_props() /></section>
+        });
+        panels.diagrams = Some(html! { <RunDiagrams {panel} {has_logs_beside} /> });
+        panels.side = Some(view_side_panel(app, ctx, code));
+        panels.timeline = Some(Callback::from(lanes::render_details));
     }
-    let top = player::render_embed_bar(app);
-    match (app.url_options.view, app.mode) {
-        (Some(view), _) => view_embedded_part(app, ctx, view, top),
-        (None, PageMode::Details) => view_workbench(app, ctx, top),
-        (None, PageMode::Watch | PageMode::Present) => app.view_narrated(ctx, Some(top), side),
-    }
+    app.view_page(ctx, top, app.view_stage(panels))
 }
 
-/// Renders the Details view: the diagram and the panels around it.
-fn view_workbench(app: &App, ctx: &Context<App>, top: Html) -> Html {
-    let panel = app.panel_props();
-    let lang = panel.lang;
-    let has_logs = app.host.read(protocol_has_logs);
-    let is_recording = app.host.read(Session::plays_recording);
-    // Show the logs in only one place. A phone shows either the inspector or the diagram.
-    let has_logs_beside = app.tab == InspectorTab::Logs
-        && !app.is_editing_lesson
-        && dom::matches_media_query("(min-width: 761px)");
-    let votes = html! { <VotesPanel ..panel.clone() /> };
-    let code = script::render_code_panel(panel.clone())
-        .map(|code| html! { <>{ render_code_column_switch(app.active_panel, &app.callbacks.navigate, lang) }{ code }</> });
-    let events = app.host.read(|session| session.run().trace().events().to_string());
-    // Moves the focus without changing the fragment, as that describes the open scenario.
-    let skip = Callback::from(|event: MouseEvent| {
-        event.prevent_default();
-        dom::focus_soon("timeline".to_owned());
-    });
-    html! {
-        <div class={classes!("page", app.active_panel.css_class(), is_recording.then_some("recorded"))} data-trace={app.trace_digest()} data-events={events}>
-            <a class="skip" href="#timeline" onclick={skip}>{ words::SKIP.get(lang) }</a>
-            { top }
-            <main class="page-main">
-                <>{ code }</>
-                <section class="panel page-setup" aria-label={words::SETUP.get(lang)} tabindex="-1">
-                    <SetupPanel panel={panel.clone()} {votes} />
-                </section>
-                <section class="page-stage" aria-label={words::STAGE.get(lang)}><RunDiagrams panel={panel.clone()} {has_logs_beside} /></section>
-                { view_side_panel(app) }
-                <section class="page-time" id="timeline" tabindex="-1" aria-label={words::TIMELINE.get(lang)}>
-                    <Timeline ..panel.clone() />
-                </section>
-            </main>
-            <PhoneNav {lang} sheet={app.active_panel} tab={app.tab} {has_logs} {is_recording} on_go={&app.callbacks.navigate} />
-            { app.view_overlays(ctx) }
-        </div>
-    }
-}
-
-/// Renders the panel next to the diagram, which is the inspector or the lesson editor. The inspector is shown while
-/// a solution is being recorded.
-fn view_side_panel(app: &App) -> Html {
-    let panel = app.panel_props();
-    let lang = panel.lang;
+/// Renders the panel that the Details view adds beside the diagram: the inspector or the lesson editor, which take turns
+/// with the code. The inspector is shown while a solution is being recorded.
+fn view_side_panel(app: &App, ctx: &Context<App>, code: Option<Html>) -> Html {
+    let (panel, lang) = (app.panel_props(), app.host.lang());
     let records = app.host.read(|session| session.recording().is_some());
     let is_editing_lesson = app.is_editing_lesson && !app.host.read(Session::plays_recording);
-    let inspector = (!is_editing_lesson || records).then(|| {
-        html! {
-            <section key="inspector" class="panel page-inspect" aria-label={words::INSPECTOR.get(lang)}>
-                { crate::changes::render_panel(&panel) }
-                <Inspector host={app.host.clone()} version={app.render_version} {lang} tab={app.tab} on_tab={&app.callbacks.select_tab} />
-            </section>
-        }
+    let shows_code = app.shows_code && code.is_some();
+    let switch = code.is_some().then(|| {
+        let other = if is_editing_lesson { words::lesson::LESSON } else { words::INSPECTOR };
+        let options = Vec::from([script::words::CODE, other].map(|name| AttrValue::from(name.get(lang))));
+        let on_pick = ctx.link().callback(|place| Msg::ShowCode(place == 0));
+        html! { <SegmentedControl label={script::words::PANELS.get(lang)} {options} chosen={usize::from(!shows_code)} {on_pick} /> }
     });
-    // The editor stays mounted while hidden, as it knows which step is open.
-    let lesson = is_editing_lesson.then(|| {
-        html! {
-            <section key="lesson" class="panel page-inspect" aria-label={words::lesson::LESSON.get(lang)} hidden={records}>
-                <LessonEditor
-                    panel={panel.clone()}
-                    on_mode={&app.callbacks.set_mode}
-                    led={app.lesson_scroll_target}
-                />
-            </section>
-        }
-    });
-    if records {
-        return html! { <><div key="side" class="side"><SolutionRecorder ..panel />{ for inspector }</div>{ for lesson }</> };
+    // The editors stay mounted while hidden, as they know what is open in them.
+    html! {
+        <>
+            <div class="code-switch">{ switch }</div>
+            <div class="side-code" hidden={!shows_code}>{ code }</div>
+            <div class="side-recorder">if records { <SolutionRecorder ..panel.clone() /> }</div>
+            if !shows_code && (!is_editing_lesson || records) {
+                <section class="panel page-inspect" aria-label={words::INSPECTOR.get(lang)}>
+                    { crate::changes::render_table(&app.column_props()) }
+                    <Inspector panel={panel.clone()} tab={app.tab} on_tab={&app.callbacks.select_tab} />
+                </section>
+            }
+            if is_editing_lesson {
+                <section class="panel page-inspect" aria-label={words::lesson::LESSON.get(lang)} hidden={records || shows_code}>
+                    <LessonEditor {panel} on_mode={&app.callbacks.set_mode} led={app.lesson_scroll_target} />
+                </section>
+            }
+        </>
     }
-    html! { <>{ for inspector }{ for lesson }</> }
 }
 
 /// Renders a single part of the Details view for an embed.
@@ -515,9 +479,9 @@ fn view_embedded_part(app: &App, ctx: &Context<App>, view: EmbedView, top: Html)
     let controls = app.url_options.controls;
     let fixed = app.host.read(|session| !session.may_change()).then_some("fixed");
     let stage = view != EmbedView::Timeline;
-    // The playback controls are part of the timeline. The style sheet hides the unwanted elements.
-    let time = matches!(view, EmbedView::DiagramAndTimeline | EmbedView::Timeline)
-        || controls != EmbedControls::None;
+    // The style sheet hides the parts of the timeline that the view does not have.
+    let playback = (controls != EmbedControls::None).then(|| app.column_props());
+    let time = matches!(view, EmbedView::DiagramAndTimeline | EmbedView::Timeline) || playback.is_some();
     let class = classes!(
         "page",
         "embed",
@@ -533,9 +497,7 @@ fn view_embedded_part(app: &App, ctx: &Context<App>, view: EmbedView, top: Html)
             <section class={classes!("page-stage", (!stage).then_some("away"))} aria-label={words::STAGE.get(panel.lang)}>
                 if stage { <RunDiagrams panel={panel.clone()} /> }
             </section>
-            <section class={classes!("page-time", (!time).then_some("away"))} aria-label={words::TIMELINE.get(panel.lang)}>
-                if time { <Timeline ..panel.clone() /> }
-            </section>
+            if time { <Timeline panel={panel.clone()} {playback} details={Callback::from(lanes::render_details)} /> }
             { app.view_overlays(ctx) }
         </main>
     }

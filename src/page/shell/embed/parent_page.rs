@@ -642,12 +642,9 @@ fn element_height(selector: &str) -> i32 {
     found.map_or(0, |element| element.client_height())
 }
 
-/// The height in px of an embed's run view when a narrow layout stacks it above the fault-tolerance table or the
-/// code editor.
-const STACKED_RUN_HEIGHT_PX: i32 = 620;
-/// The maximum iframe height in px requested for a fault-tolerance table beside the run. A longer table scrolls so
-/// that the run stays visible.
-const SIDE_TABLE_HEIGHT_PX_MAX: i32 = 680;
+/// The maximum height in px requested for the column beside the diagram. A longer one scrolls, so that the run stays
+/// visible.
+const COLUMN_HEIGHT_PX_MAX: i32 = 560;
 
 /// Returns the iframe's width and the height that the run needs. `sequence` is the height of the sequence diagram.
 fn desired_frame_size(asked: UrlOptions, nodes: usize, sequence: i32) -> (i32, i32) {
@@ -674,25 +671,16 @@ fn desired_frame_size(asked: UrlOptions, nodes: usize, sequence: i32) -> (i32, i
         }
         (Some(EmbedView::Timeline), _) => lanes + transport,
         (Some(EmbedView::DiagramAndTimeline), _) => caption + stage + lanes + transport,
-        // As in `script.css`, the code is below the run in a narrow frame.
-        (None, PageMode::Watch) if width <= 760 && dom::has_element(".code-panel") => {
-            STACKED_RUN_HEIGHT_PX + element_height(".code-panel")
+        (None, PageMode::Watch | PageMode::Present) if dom::has_element(".survive.alone") => {
+            element_height(".survive-all")
         }
         (None, PageMode::Watch | PageMode::Present) => {
-            let (run, table) = (
-                stage
-                    + element_height(".say")
-                    + element_height(".watch-tabs")
-                    + element_height(".watch-time")
-                    + element_height(".votes"),
-                element_height(".survive-all"),
-            );
-            // As in `survive.css`, the table is beside the run if there is room.
-            match (crate::platform::dom::has_element(".survive.alone"), width > 680) {
-                (true, _) => table,
-                (false, true) => run.max(table.min(SIDE_TABLE_HEIGHT_PX_MAX)),
-                (false, false) if table > 0 => STACKED_RUN_HEIGHT_PX + table,
-                (false, false) => run,
+            let sum = |parts: &[&str]| parts.iter().map(|part| element_height(part)).sum::<i32>();
+            let column = sum(&[".say", ".votes", ".reveal", ".goal", ".survive-all"]);
+            // As in `watch.css`, the column is beside the diagram if there is room.
+            match width > 760 {
+                true => column.clamp(stage + 50, COLUMN_HEIGHT_PX_MAX) + element_height(".stage-foot"),
+                false => stage + column + sum(&[".live-transport", ".page-time", ".side"]),
             }
         }
         (None, PageMode::Details) => 2 * stage,

@@ -9,23 +9,23 @@ mod wording;
 
 pub(crate) use wording::suggest_different_outcome;
 
-use super::compact::row_label;
+use super::row_label;
 use crate::canvas::shapes::{render_memoised, render_shape};
 use crate::controls::arrow_key_increases;
 use crate::controls::handle::capture_pointer;
-use crate::host::url_options::EmbedControls;
-use crate::host::{Host, OutcomeBarProps};
+use crate::host::mode::models_real_cluster;
+use crate::host::{Disclosure, Host, OutcomeBarProps};
 use crate::words::{self, format_number, localize};
 use quorate::draw::outcome_bar::{OUTCOME_BAR_HEIGHT_PX, current_range_outline, label_fits, range_shape};
 use quorate::draw::{Shape, round};
 use quorate::explain::severity;
-use quorate::model::{Lang, Time, said};
+use quorate::model::{Lang, Text, Time, said};
 use quorate::scenario::{Parameter, Scenario};
 use quorate::session::Session;
 use quorate::sim::{Fault, FaultKind};
 use quorate::sweep::OutcomeRange;
 use quorate::view::Lanes;
-use std::cell::RefCell;
+use std::cell::{Cell, RefCell};
 use std::collections::BTreeSet;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -68,27 +68,38 @@ pub(crate) fn parameter_to_show(host: &Host, session: &Session) -> Option<Parame
     })
 }
 
-/// Returns whether the user has selected or edited a parameter, or a link or embed requests the outcome bar.
-fn is_bar_requested(host: &Host, session: &Session) -> bool {
-    if session.is_live() {
-        return session.what_changed().is_some();
-    }
-    let is_edited = session.what_changed().is_some_and(|changed| {
-        changed.original.faults != changed.edited.faults
-            || changed.edits.iter().any(|edit| edit.parameter(&changed.original, &changed.edited).is_some())
+/// Renders the buttons that show the original run and the outcome bar, and that bar if it is requested. The Details
+/// view shows both without being asked.
+pub(crate) fn render_what_if(props: OutcomeBarProps) -> Html {
+    let (host, lang) = (&props.panel.host, props.panel.lang);
+    let (parameter, is_compared) = host.read(|session| {
+        let is_compared = session.what_changed().is_some();
+        // A real cluster's table already shows the outcomes.
+        let is_offered =
+            !host.is_narrated() || host.has_full_controls(session) && !models_real_cluster(session);
+        let is_offered = is_offered && host.shows_controls(session) && (is_compared || !session.is_live());
+        let parameter = parameter_to_show(host, session).filter(|own| !session.is_live_parameter(*own));
+        (parameter.filter(|_| is_offered), is_compared)
     });
-    is_edited
-        || host.active_parameter().parameter.get().is_some()
-        || session.selection().fault().is_some()
-        || host.is_embedded() && host.page().url_options().controls == EmbedControls::Full
-}
-
-/// Renders the outcome bar if it is requested and there is a parameter to show.
-pub(crate) fn render_outcome_bar(props: OutcomeBarProps) -> Option<Html> {
-    let host = &props.panel.host;
-    let parameter =
-        host.read(|session| parameter_to_show(host, session).filter(|_| is_bar_requested(host, session)))?;
-    Some(html! { <TimelineOutcomeBar key={format!("{parameter:?}")} {parameter} {props} /> })
+    let toggle = |name: Text, flag: fn(&Disclosure) -> &Cell<bool>| {
+        let (host, is_on) = (host.clone(), flag(host.disclosure()).get());
+        let onclick = move |_| {
+            flag(host.disclosure()).set(!is_on);
+            host.refresh();
+        };
+        html! { <button key={name.en} class="pill" type="button" aria-pressed={is_on.to_string()} {onclick}>{ name.get(lang) }</button> }
+    };
+    let toggles = [
+        is_compared.then(|| toggle(text!("Original run"), |own| &own.original)),
+        parameter.map(|_| toggle(text!("Try other values"), |own| &own.outcomes)),
+    ];
+    let bar = parameter.filter(|_| host.disclosure().outcomes.get() || !host.is_narrated());
+    html! {
+        <>
+            <div>{ for bar.map(|parameter| html! { <TimelineOutcomeBar key={format!("{parameter:?}")} {parameter} props={props.clone()} /> }) }</div>
+            <div class="what-if-buttons">if host.is_narrated() { { for toggles.into_iter().flatten() } }</div>
+        </>
+    }
 }
 
 /// The layout of the outcome bar, which divides one scenario parameter's values into ranges whose runs have the

@@ -4,7 +4,7 @@ mod cluster;
 mod requests;
 mod targets;
 
-use super::compact::row_label;
+use super::row_label;
 use crate::canvas::shapes::render_memoised;
 use crate::host::sliced::run_cache_key;
 use crate::host::{ByAddress, Host, OutcomesProps};
@@ -77,20 +77,25 @@ pub(crate) fn render_outcome_rows(props: OutcomesProps) -> Html {
 fn OutcomeRows(OutcomesProps { panel, lanes, height }: &OutcomesProps) -> Html {
     let (host, lang, lanes, height) = (&panel.host, panel.lang, *lanes, *height);
     let (key, original, question) = host.read(|session| {
-        let original = session.what_changed().map(|changed| Arc::clone(&changed.comparison.original));
+        let changed = session.what_changed().filter(|_| host.shows_original(session));
+        let original = changed.map(|changed| Arc::clone(&changed.comparison.original));
         let key = (
             run_cache_key(session, session.run()),
-            session.revealed_until(),
+            host.revealed_until(session),
             session.status().is_some(),
             ByAddress(Rc::clone(session.focused().scenario())),
         );
-        (key, original, session.next_question_time())
+        (key, original, session.next_question_time().filter(|at| *at < host.revealed_until(session)))
     });
     let rows = use_memo((key, original.as_ref().map(Arc::as_ptr), question, lanes, height, lang), |_| {
         let (run, epochs) = host.read(|session| {
             let (run, is_computed) = (session.run(), session.computing().is_none());
-            let recent = session.summary_since(lanes.begin()).filter(|_| original.is_none()).map(Arc::new);
-            let summary = recent
+            let so_far = match host.revealed_until(session) < run.end() {
+                true => session.summary_since(lanes.begin()).or_else(|| session.summary_at_playhead()),
+                false => None,
+            };
+            let summary = so_far
+                .map(Arc::new)
                 .or_else(|| RunSummary::if_finished(run))
                 .or_else(|| is_computed.then(|| Arc::new(RunSummary::without_recovery_check(run))));
             Some((summary?, run.spec().epoch.kind))

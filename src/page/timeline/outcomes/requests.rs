@@ -106,8 +106,8 @@ impl OutcomeRowPainter<'_> {
     /// Draws the Requests row. Unusual outcomes get markers first, and a request without room for a marker is drawn
     /// as a tick.
     pub(super) fn draw_requests_row(&self, run: &RunSummary, is_original: bool, y: f64) -> Shape {
-        // A live run always has pending requests, so they need no note.
-        let is_live = self.host.read(quorate::session::Session::is_live);
+        // A run that is shown up to the playhead often has pending requests, so they need no note.
+        let is_live = self.host.read(|session| session.is_live() || !self.host.shows_controls(session));
         let (lang, radius) = (self.lang, MARKER_RADIUS_PX * self.lanes.scale);
         let mut all: Vec<(RequestStyle, &RequestSummary)> =
             run.requests.iter().map(|request| (self.request_style(request), request)).collect();

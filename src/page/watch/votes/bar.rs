@@ -34,6 +34,8 @@ pub(super) struct VotesBarView<'a> {
     pub(super) tally: &'a VotesBarState,
     /// The width of the votes bar, in px.
     pub(super) width: f64,
+    /// Whether the threshold of each phase stays as it is when a weight changes.
+    pub(super) pinned: Vec<bool>,
     /// Whether each phase has its own threshold marker.
     pub(super) has_per_phase_thresholds: bool,
     /// Whether the bar shows the whole cluster rather than one group of nodes. A group's quorum thresholds are
@@ -212,6 +214,9 @@ impl VotesBarView<'_> {
             self.lang,
             &[("n", &votes), ("total", &total)],
         );
+        let is_pinned =
+            self.covers_whole_cluster && !word.is_unanimous() && self.pinned.get(phase) == Some(&true);
+        let text = if is_pinned { localize(words::PINNED, self.lang, &[("votes", &text)]) } else { text };
         let (name, short) = match self.has_per_phase_thresholds {
             true => {
                 (localize(words::QUORUM_OF, self.lang, &[("phase", word.name.get(self.lang))]), word.name)
@@ -240,7 +245,7 @@ impl VotesBarView<'_> {
                 key={phase}
                 host={self.host.clone()}
                 parameter={Parameter::Threshold(self.has_per_phase_thresholds.then_some(phase))}
-                class="votes-mark"
+                class={if is_pinned { "votes-mark pinned" } else { "votes-mark" }}
                 {name}
                 {text}
                 pixels={self.width * vote / 100.0}

@@ -2,12 +2,11 @@
 //! tolerates.
 
 use crate::host::Host;
-use crate::platform::dom;
 use crate::words::{self, localize};
 use quorate::model::{Lang, NodeId, NodeSet, Rule, Text};
 use quorate::quorum::crash_tolerance_by_weight;
 use quorate::scenario::Scenario;
-use quorate::session::{Session, VotesEdit};
+use quorate::session::Session;
 use yew::prelude::*;
 
 pub(super) struct QuorumGuarantees {
@@ -16,23 +15,12 @@ pub(super) struct QuorumGuarantees {
     css_class: &'static str,
     /// Whether the quorums are unsafe, so that a counterexample search could find a safety violation.
     can_violate_safety: bool,
-    /// The label of the button that restores the default thresholds, or `None` if they are already in use.
-    reset_button_label: Option<Text>,
 }
 
 pub(super) fn describe_guarantees(host: &Host, scenario: &Scenario, lang: Lang) -> QuorumGuarantees {
     let (spec, rules) = (scenario.spec(), scenario.rules());
-    let is_usual =
-        scenario.quorums.is_some() || scenario.thresholds == spec.default_thresholds(&scenario.weights);
-    let reset_button_label =
-        if spec.byzantine.is_some() { words::USE_TWO_THIRDS } else { words::USE_MAJORITY };
-    let reset_button_label = (!is_usual).then_some(reset_button_label);
-    let summary = |css_class, can_violate_safety, text: String| QuorumGuarantees {
-        text,
-        css_class,
-        can_violate_safety,
-        reset_button_label,
-    };
+    let summary =
+        |css_class, can_violate_safety, text| QuorumGuarantees { text, css_class, can_violate_safety };
     let plain = |text: Text| text.get(lang).to_owned();
     let votes = scenario.votes();
     let needed = votes.thresholds().into_iter().max().unwrap_or(0);
@@ -95,21 +83,6 @@ impl QuorumGuarantees {
     /// Returns whether the text rates the quorum configuration as good, risky or bad, rather than being a neutral note.
     pub(super) const fn has_verdict(&self) -> bool {
         !self.css_class.is_empty()
-    }
-
-    /// Renders the button that restores the default thresholds, if custom thresholds are in use and the verdict is bad.
-    pub(super) fn render_reset_button(&self, host: &Host, lang: Lang) -> Option<Html> {
-        let text = self
-            .reset_button_label
-            .filter(|_| self.css_class == "bad" && host.read(|session| session.may_edit("thresholds")))?;
-        let host = host.clone();
-        let onclick = move |_| {
-            // This button is about to disappear. Focus a segment first, in case no threshold marker is focusable.
-            dom::focus(".votes-part");
-            dom::focus(".votes-mark");
-            host.perform(VotesEdit::ResetThresholds);
-        };
-        Some(html! { <button class="text-button" type="button" {onclick}>{ text.get(lang) }</button> })
     }
 
     pub(super) fn view(&self, host: &Host, lang: Lang) -> Html {

@@ -9,26 +9,38 @@ use crate::canvas::surface::use_size;
 use crate::controls::GestureIdTracker;
 use crate::host::mode::models_real_cluster;
 use crate::host::{ByAddress, Host, PanelProps};
-use crate::words::{self, localize};
+use crate::words;
 use bar::VotesBarView;
-use quorate::model::{NodeId, NodeSet, Text};
-use quorate::scenario::{Parameter, View};
-use quorate::session::Session;
+use quorate::model::{Lang, NodeId, NodeSet, Text};
+use quorate::scenario::{Parameter, Scenario, View};
+use quorate::session::{Selection, Session, VotesEdit};
 use quorate::view::VotesBarState;
 use std::rc::Rc;
+pub(crate) use steppers::render_weight_input;
 use yew::prelude::*;
 
-/// Returns whether the votes panel is shown. A goal about votes shows it even if other controls are hidden.
-pub(super) fn should_show_votes(host: &Host, session: &Session) -> bool {
+/// Returns whether the stage can show the votes panel. A goal about votes shows it even if other controls are hidden.
+pub(super) fn is_available(host: &Host, session: &Session) -> bool {
     let may = session.may_edit("weights") || session.may_edit("thresholds");
-    let is_wanted = super::has_controls(host) && (may || !host.is_embedded());
-    !models_real_cluster(session)
-        && !session.plays_recording()
-        && (is_wanted || session.goal().is_some() && may)
+    let is_wanted = host.has_full_controls(session) && (may || !host.is_embedded());
+    !session.plays_recording()
+        && (!host.is_narrated()
+            || !models_real_cluster(session) && (is_wanted || session.goal().is_some() && may))
+}
+
+/// Returns whether the votes panel is needed now: the user may change it, or the quorums are not the usual ones.
+pub(super) fn is_needed(host: &Host, session: &Session) -> bool {
+    let scenario = session.focused().scenario();
+    let is_usual = scenario.quorums.is_none()
+        && scenario.weights.iter().all(|weight| *weight <= 1)
+        && scenario.thresholds == scenario.spec().default_thresholds(&scenario.weights);
+    let is_asked =
+        || ["weights", "thresholds", "quorums", "settings"].iter().any(|own| session.may_edit(own));
+    !is_usual || host.shows_controls(session) && (session.goal().is_none() || is_asked())
 }
 
 /// Returns the heading of the votes panel, which depends on the controls that it contains.
-pub(super) fn title(session: &Session) -> Text {
+fn title(session: &Session) -> Text {
     let (scenario, layout) = (session.focused().scenario(), session.focused().layout());
     match (scenario.quorums.is_none(), scenario.thresholds.is_empty()) {
         _ if layout.has_external_promotion || layout.ignores_votes => words::SETTINGS_TITLE,
@@ -39,33 +51,53 @@ pub(super) fn title(session: &Session) -> Text {
     }
 }
 
+#[derive(PartialEq, Properties)]
+pub(crate) struct VotesPanelProps {
+    pub(crate) panel: PanelProps,
+    /// The props of the column, which do not follow the playhead.
+    pub(crate) column: PanelProps,
+}
+
+/// Counts the votes at the playhead. The panel itself is rendered again only if they have changed.
 #[component]
-pub(crate) fn VotesPanel(props: &PanelProps) -> Html {
-    let (host, lang) = (&props.host, props.lang);
-    let field = use_node_ref();
-    let width = use_size(&field).width;
-    let (scenario, origin, count, has_goal, has_weights) = host.read(|session| {
+pub(crate) fn VotesPanel(VotesPanelProps { panel, column }: &VotesPanelProps) -> Html {
+    let (host, lang) = (&panel.host, panel.lang);
+    let (count, leader) = host.read(|session| {
         let lab = session.focused();
-        let view = session
-            .what_changed_for_headline()
-            .map(|changed| changed.view)
-            .or(host.selected_view())
-            .unwrap_or_default();
-        let mut count = VotesBarState::from_frame(
-            lab.layout(),
-            lab.run(),
-            lab.frame(),
-            view == View::Quorums,
-            crate::stage::counted_nodes(host, session, lang),
-        );
         if let Some((voters, hue)) = host.shared_state::<crate::stage::SelectedRoundVoters>().0.get() {
             // Hide crashes and partitions, because they refer to the playhead rather than to the selected round.
-            count = VotesBarState::default();
-            count.quorums.push((lab.run().rule().identities(voters), hue));
+            let quorums = vec![(lab.run().rule().identities(voters), hue)];
+            return (VotesBarState { quorums, ..VotesBarState::default() }, None);
         }
+        let view = session.what_changed_for_headline().map(|changed| changed.view).or(host.selected_view());
+        let (is_quorum_view, counted) =
+            (view == Some(View::Quorums), crate::stage::counted_nodes(host, session, lang));
+        let leaders = session.frame().nodes.iter().filter(|node| node.leads);
+        let working = session.status().and_then(|status| status.facts.leaders.iter().next());
+        let leader = working.or(leaders.max_by_key(|node| node.epoch).map(|node| node.id));
+        let count = VotesBarState::from_frame(lab.layout(), lab.run(), lab.frame(), is_quorum_view, counted);
+        (count, leader.filter(|_| session.is_live()))
+    });
+    html! { <CountedVotes column={column.clone()} {count} {leader} /> }
+}
+
+#[derive(PartialEq, Properties)]
+struct CountedVotesProps {
+    column: PanelProps,
+    count: VotesBarState,
+    /// The leader of a live run.
+    leader: Option<NodeId>,
+}
+
+#[component]
+fn CountedVotes(CountedVotesProps { column: props, count, leader }: &CountedVotesProps) -> Html {
+    let (host, lang, leader) = (&props.host, props.lang, *leader);
+    let field = use_node_ref();
+    let width = use_size(&field).width;
+    let (scenario, origin, has_goal, has_weights) = host.read(|session| {
         let has_goal = session.goal().is_some() && session.may_edit("thresholds");
-        let has_weights = crate::stage::uses_weights(lab);
-        (session.scenario_for_votes(), Rc::clone(session.origin()), count, has_goal, has_weights)
+        let has_weights = crate::stage::uses_weights(session.focused());
+        (session.scenario_for_votes(), Rc::clone(session.origin()), has_goal, has_weights)
     });
     // After a live change of weights, `scenario` is a new copy in every render, so its address cannot be the memo's key.
     let edited = ByAddress(host.read(|session| Rc::clone(session.scenario_at_last_edit())));
@@ -84,7 +116,7 @@ pub(crate) fn VotesPanel(props: &PanelProps) -> Html {
         true => scenario.weights != origin.weights,
         false => host.read(Session::is_edited),
     };
-    // Show a hint instead of the button until the user has tried a control.
+    // The button would distract from a user's first change of the votes.
     let is_untried = host.is_narrated() && host.active_parameter().parameter.get().is_none() && !is_edited;
     let is_asked = host.read(|session| session.goal().is_some());
     // The bars that answer an edit of weights take this button's place among the few controls of a story.
@@ -109,13 +141,10 @@ pub(crate) fn VotesPanel(props: &PanelProps) -> Html {
         scenario.nodes().filter(had).filter(|node| scenario.weights[node.index()] == 0).collect();
     let focused_node = match host.active_parameter().parameter.get() {
         Some(Parameter::Weight(node)) => Some(node),
-        Some(_) | None => None,
+        Some(_) | None => {
+            host.read(|session| scenario.nodes().find(|node| session.selection() == Selection::Node(*node)))
+        }
     };
-    let leader = host.read(|session| {
-        let leaders = session.frame().nodes.iter().filter(|node| node.leads);
-        let working = session.status().and_then(|status| status.facts.leaders.iter().next());
-        working.or(leaders.max_by_key(|node| node.epoch).map(|node| node.id)).filter(|_| is_live)
-    });
     let rules = known.0.iter().filter(|_| has_bar);
     let bars: Vec<VotesBarView> = rules
         .zip(0..)
@@ -125,8 +154,11 @@ pub(crate) fn VotesPanel(props: &PanelProps) -> Html {
             quorum_rule,
             nodes: if place == 0 { quorum_rule.voters().or(idle) } else { quorum_rule.voters() },
             phases: scenario.spec().phases,
-            tally: &count,
+            tally: count,
             width: if known.0.len() == 2 { width / 2.0 - 6.0 } else { width },
+            pinned: Vec::from_iter(
+                (0..scenario.thresholds.len()).map(|phase| is_pinned(host, &scenario, phase)),
+            ),
             has_per_phase_thresholds: is_split.get() || has_goal,
             covers_whole_cluster: known.0.len() == 1,
             focused_node,
@@ -134,23 +166,13 @@ pub(crate) fn VotesPanel(props: &PanelProps) -> Html {
             gestures: &gestures,
         })
         .collect();
-    let nodes = bars.iter().fold(NodeSet::EMPTY, |nodes, bar| nodes.or(bar.nodes));
-    let chosen = focused_node.filter(|node| nodes.contains(*node)).or(nodes.iter().next());
-    let hint = chosen.filter(|_| is_untried && !is_asked && !is_live).map(|node| {
-        html! { <span>{ localize(words::VOTES_HINT, lang, &[("node", &host.node_name(node))]) }</span> }
-    });
-    let is_asked = has_goal || is_asked && host.read(|session| session.may_edit("weights"));
     let title = host.read(title);
     let deciding = host.render_deciding_setting(props);
     let is_sandbox = host.read(crate::sandbox::is_sandbox_open);
-    let has_conditions = is_sandbox && host.read(|session| session.what_changed().is_none());
-    // The element stays even if it is hidden, because the layout of the page depends on it.
-    let hidden = if is_sandbox {
-        // A comparison needs the room, and any live action would end it.
-        !has_conditions && host.are_votes_live() && deciding.is_none()
-    } else {
-        !has_bar && scenario.quorums.is_none() && scenario.key_setting_ids().next().is_none()
-    };
+    let has_conditions = is_sandbox
+        && host.read(|session| session.what_changed().is_none() && !session.is_state_editor_shown());
+    let hidden =
+        !is_sandbox && !has_bar && scenario.quorums.is_none() && scenario.key_setting_ids().next().is_none();
     // Show the summary regardless of the weights, because the buttons would move if it appeared and disappeared.
     let has_outlook = deciding.is_none()
         || host.are_votes_live()
@@ -158,12 +180,33 @@ pub(crate) fn VotesPanel(props: &PanelProps) -> Html {
         || has_bar && !scenario.thresholds.is_empty();
     let has_head = has_bar || deciding.is_some();
     html! {
-        <section {hidden} class={classes!("votes", is_asked.then_some("asked"))} aria-label={title.get(lang)}>
-            <div class="votes-head" hidden={is_sandbox && !has_head}><b aria-hidden="true">{ title.get(lang) }</b>{ for known.1.render_reset_button(host, lang).or(split).or(hint) }</div>
+        <section {hidden} class="votes" aria-label={title.get(lang)}>
+            <div class="votes-head" hidden={is_sandbox && !has_head}><b aria-hidden="true">{ title.get(lang) }</b>{ for render_unpin_button(host, &scenario, lang).filter(|_| has_bar).into_iter().chain(split) }</div>
             <div class="votes-bars" ref={field}>{ for bars.iter().map(VotesBarView::view) }</div>
             <div class="votes-setting">{ deciding.clone() }</div>
             if has_outlook && (has_head || !is_sandbox) { { known.1.view(host, lang) } }
             if has_conditions { <div class="live-conditions">{ host.render_live_conditions(props) }</div> }
         </section>
     }
+}
+
+/// Returns whether a phase's threshold stays as it is when the user changes a weight.
+fn is_pinned(host: &Host, scenario: &Scenario, phase: usize) -> bool {
+    host.read(|session| {
+        let is_held = !session.thresholds_follow_weights() && scenario.spec().byzantine.is_none();
+        session.may_edit("weights") && (is_held || scenario.is_threshold_pinned(phase))
+    })
+}
+
+/// Renders the button that lets pinned thresholds follow the weights again. In a goal they never do.
+fn render_unpin_button(host: &Host, scenario: &Scenario, lang: Lang) -> Option<Html> {
+    let is_offered = host.read(Session::thresholds_follow_weights)
+        && (0..scenario.thresholds.len()).any(|phase| scenario.is_threshold_pinned(phase));
+    let onclick = host.perform_on_click(VotesEdit::ResetThresholds.into()).reform(|event| {
+        // This button is about to disappear. Focus a segment first, in case no threshold marker is focusable.
+        crate::platform::dom::focus(".votes-part");
+        crate::platform::dom::focus(".votes-mark");
+        event
+    });
+    is_offered.then(|| html! { <button class="text-button" type="button" title={words::UNPIN_HELP.get(lang)} {onclick}>{ words::UNPIN.get(lang) }</button> })
 }

@@ -1,8 +1,12 @@
 //! The plus and minus buttons for each node's weight. They are evenly spaced in node order so that they stay under
-//! the pointer as the bar's segments change. Keyboard users adjust the segments directly.
+//! the pointer as the bar's segments change. Keyboard users adjust the segments directly. In the Details view,
+//! a weight can also be typed.
 
 use super::bar::VotesBarView;
+use crate::controls::NumberBox;
 use crate::controls::stepper::render_step_buttons;
+use crate::host::Host;
+use crate::words::{WEIGHT_OF, localize};
 use quorate::model::NodeId;
 use quorate::quorum::WEIGHT_MAX;
 use quorate::scenario::Parameter;
@@ -14,14 +18,16 @@ use yew::prelude::*;
 const STEPPER_WIDTH_PX: f64 = 52.0;
 
 impl VotesBarView<'_> {
-    /// Renders the buttons for all nodes, or for one node if there is too little room.
+    /// Renders the buttons for all nodes, or for one node if there is too little room. The Details view has more rows.
     pub(super) fn render_steppers(&self) -> Html {
-        let has_room = self.nodes.len() as f64 * STEPPER_WIDTH_PX <= self.width;
+        let is_detailed = !self.host.is_narrated();
+        let has_room = is_detailed || self.nodes.len() as f64 * STEPPER_WIDTH_PX <= self.width;
         let chosen = self.focused_node.filter(|node| self.nodes.contains(*node)).or(self.nodes.iter().next());
         let stepper = |node: NodeId| {
             let (host, weight) = (self.host.clone(), self.quorum_rule.weight_of(node).0);
             let ([_, fewer, more], name) =
                 (host.weight_control_labels(node, self.lang), host.node_name(node));
+            let input = is_detailed.then(|| host.render_weight_input(node, weight)).flatten();
             let gestures = Rc::clone(self.gestures);
             let on_step = Callback::from(move |by: i32| {
                 host.set_active_parameter(Parameter::Weight(node), false);
@@ -31,9 +37,21 @@ impl VotesBarView<'_> {
             });
             let [fewer, more] =
                 render_step_buttons(weight, 0..=WEIGHT_MAX.into(), [fewer, more], false, &on_step);
-            html! { <div key={node.index()}>{ fewer }{ more }<span aria-hidden="true"><span>{ name }</span>{ ": " }<b>{ weight }</b></span></div> }
+            html! { <div key={node.index()}>{ fewer }{ more }<span aria-hidden={input.is_none().then_some("true")}><span>{ name }</span>{ ": " }if let Some(input) = input { { input } } else { <b>{ weight }</b> }</span></div> }
         };
         let shown = self.nodes.iter().filter(|node| has_room || Some(*node) == chosen);
         html! { <div class="votes-steps">{ for shown.map(stepper) }</div> }
     }
+}
+
+/// Renders the field in which a node's weight is typed. This function is loaded lazily.
+pub(crate) fn render_weight_input(host: &Host, node: NodeId, weight: u32) -> Html {
+    let (label, host) = (localize(WEIGHT_OF, host.lang(), &[("node", &host.node_name(node))]), host.clone());
+    let on_change = move |weight: Option<f64>| {
+        if let Some(weight) = weight {
+            host.set_active_parameter(Parameter::Weight(node), false);
+            host.set_parameter(Parameter::Weight(node), weight as u64, None);
+        }
+    };
+    html! { <NumberBox {label} value={f64::from(weight)} min={0.0} max={f64::from(WEIGHT_MAX)} {on_change} /> }
 }

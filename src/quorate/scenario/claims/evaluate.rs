@@ -134,9 +134,18 @@ impl Claim {
             let (what, at) = (plain(self.what.with_default_node(*node)), format!("{:.0}", at.as_ms()));
             return Some(words!("The goal is not reached because {what} at {at} ms.", what, at));
         }
-        let what = plain(self.what);
-        let is_rare = hits.len() < self.at_least as usize;
-        is_rare.then(|| words!("Still needed: {what}.", what))
+        let [from, by] = [self.from, self.by.unwrap_or_default()].map(|at| format_ms(Span(at.0)));
+        let (what, count, found) = (plain(self.what), self.at_least, hits.len());
+        let what = match (self.from > Time(0), self.by.is_some()) {
+            (false, false) => what,
+            (false, true) => words!("{what} within the first {by} ms", what, by),
+            (true, false) => words!("{what} at {from} ms or later", what, from),
+            (true, true) => words!("{what} between {from} and {by} ms", what, from, by),
+        };
+        (found < count as usize).then(|| match count {
+            1 => words!("Still needed: {what}.", what),
+            _ => words!("Still needed: {what}, {count} times instead of {found}.", what, count, found),
+        })
     }
 }
 

@@ -271,9 +271,10 @@ fn decode_scenario(packed: &str) -> Result<Scenario, InputError> {
 
 /// Decodes and decompresses a link parameter that [`encode_payload`] produced.
 pub(crate) fn decode_payload(packed: &str) -> Result<String, InputError> {
-    let damaged = || {
-        let expected = words!("a complete Quorate link");
-        link_error("#s", expected, words!("a truncated or corrupted link"))
+    let damaged = || InputError {
+        path: "#s".into(),
+        expected: LocalizedText::default(),
+        found: FoundInput::DamagedLink,
     };
     let Some(body) = packed.strip_prefix(VERSION_PREFIX) else {
         let start = quoted(packed.split('.').next().unwrap_or_default());

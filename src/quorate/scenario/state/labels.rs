@@ -8,6 +8,8 @@ use crate::scenario::{LocalizedText, Scenario, excerpt_for_error, words};
 const SERVER_WORDS: &str = "s n r p a db server node peer replica acceptor log 服务器 节点 副本 接受者 日志";
 /// The words that name a row without saying which server it is. A number or letter after them only orders the rows.
 const ROLE_WORDS: &str = "f leader follower 领导者 跟随者";
+/// The labels of the leader's row. No number follows them, because there is only one leader.
+const LEADER_WORDS: &str = "l leader 领导者";
 /// The other words that a header row can have.
 const HEADER_WORDS: &str = "# i idx index slot position logs entries ballot value accepted 索引 槽位 轮次 值";
 
@@ -69,6 +71,9 @@ impl Labels {
         if let Some(index) = self.0.iter().position(|name| name.eq_ignore_ascii_case(label)) {
             return Some(Label::Number(index + 1));
         }
+        if is_among(label, LEADER_WORDS) {
+            return Some(Label::Plain);
+        }
         let stem = label.trim_end_matches(|letter: char| letter.is_ascii_digit());
         let (word, number) = (stem.trim_end_matches([' ', '-', '_', '#']), label[stem.len()..].parse().ok());
         let (before_letter, letter) = word.rsplit_once(' ').unwrap_or(("", word));
@@ -88,7 +93,16 @@ impl Labels {
         let text = row.trim_matches(' ');
         let marked = text.split_once([':', '=', ')']).or_else(|| text.split_once(". "));
         let marked = marked.map(|(label, rest)| {
-            (label.trim().trim_start_matches('('), rest.strip_prefix(DELIMITERS).unwrap_or(rest))
+            // In `S1 (leader):`, the role is only a note.
+            let (label, rest) = match label.split_once('(') {
+                Some((name, role)) if !name.is_empty() && is_among(role, ROLE_WORDS) => {
+                    (name, rest.trim_start_matches(':'))
+                }
+                _ => (label, rest),
+            };
+            // The label's cell of a table ends here.
+            let body = rest.trim_start_matches(' ').strip_prefix('|').or(rest.strip_prefix(DELIMITERS));
+            (label.trim().trim_start_matches('('), body.unwrap_or(rest))
         });
         // In `(5 6)` and `(5)`, the parentheses enclose a log.
         let is_label = |(label, rest): &(&str, &str)| {
@@ -101,7 +115,8 @@ impl Labels {
         });
         let word = text.split_once(' ').or(Some((text, ""))).filter(|(word, _)| {
             word.starts_with(char::is_alphabetic)
-                && self.read(word).is_some_and(|label| label != Label::Plain)
+                && (is_among(word, LEADER_WORDS)
+                    || self.read(word).is_some_and(|label| label != Label::Plain))
         });
         marked
             .filter(is_label)

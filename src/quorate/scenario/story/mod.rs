@@ -189,6 +189,7 @@ impl Scenario {
             next: String::new(),
             handout: None,
             is_outdated: false,
+            opens_live: false,
             unfit: Vec::new(),
             ..self.clone()
         }

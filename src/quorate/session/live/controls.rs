@@ -18,10 +18,11 @@ const SLIDER_VALUE_DURATION_MIN: Span = Span::ms(50);
 
 impl Session {
     /// Returns whether the votes bar changes weights and thresholds from the playhead on. Written quorum rules, initial
-    /// values and the weights that two runs share can only be changed from the start.
+    /// values, the weights of a starting state and those that two runs share can only be changed from the start.
     #[must_use]
     pub fn are_votes_live(&self) -> bool {
         self.are_actions_live()
+            && !self.is_state_editor_shown()
             && self.scenario.quorums.is_none()
             && self.second_run.is_none()
             && weights_matter(self.scenario.spec(), self.first_run.layout())

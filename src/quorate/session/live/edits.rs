@@ -13,7 +13,7 @@ use std::rc::Rc;
 impl Session {
     pub(in crate::session) fn perform_sandbox(&mut self, command: Sandbox) -> Result<Applied, Rejected> {
         let (entry, regions) = (self.scenario.entry, self.scenario.regions_lang());
-        let nodes = self.scenario.weights.len();
+        let (nodes, before) = (self.scenario.weights.len(), Rc::clone(&self.scenario));
         match command {
             Sandbox::SwitchProtocol(other) => {
                 let is_touched = self.scenario.weights != entry.sandbox.weights
@@ -55,7 +55,13 @@ impl Session {
             Sandbox::StartAgain if self.is_plain_sandbox() => self.open_sandbox(entry, nodes, regions),
             Sandbox::StartAgain | Sandbox::RemoveActions => self.remove_actions(),
         }
-        Ok(Applied::Restarted)
+        let is_asked_for = matches!(command, Sandbox::StartAgain | Sandbox::RemoveActions);
+        let has_lost_faults = !before.faults.is_empty() && self.scenario.faults.is_empty();
+        let has_lost_sites = regions.is_none() && !before.sites.is_empty() && self.scenario.sites.is_empty();
+        Ok(match !is_asked_for && (has_lost_faults || has_lost_sites) {
+            true => Applied::RestartedWithout { faults: has_lost_faults },
+            false => Applied::Restarted,
+        })
     }
 
     /// Opens the protocol's sandbox with other nodes or regions, and with the timing at the playhead.
@@ -82,12 +88,15 @@ impl Session {
 
     /// Returns whether the scenario has nothing that the user or an author has prepared and would want to run again.
     fn is_plain_sandbox(&self) -> bool {
-        let scenario = &self.scenario;
-        self.editable_fields.is_none()
+        let own = &*self.scenario;
+        let plain = Scenario::sandbox_with(own.entry, own.weights.len(), own.regions_lang());
+        (&own.sites, &own.latencies, &own.network, own.arbiters, &own.names, &own.clients)
+            == (&plain.sites, &plain.latencies, &plain.network, plain.arbiters, &plain.names, &plain.clients)
+            && self.editable_fields.is_none()
             && self.interrupted_lesson.is_none()
             && self.opened_scenario.title.en.is_empty()
-            && PROTOCOLS.contains(scenario.entry)
-            && !scenario.has_starting_state()
+            && PROTOCOLS.contains(own.entry)
+            && !own.has_starting_state()
     }
 
     fn remove_actions(&mut self) {

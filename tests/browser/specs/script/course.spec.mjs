@@ -208,6 +208,28 @@ test("two tabs keep the code of both", { tag: "@full" }, async ({ page, context 
   await expect(editor(other)).toContainText("// right 2// right 1");
 });
 
+test("a test in an older tab does not replace the draft", { tag: "@heavy" }, async ({ page, context }) => {
+  await open(page, "./#scenario=script/register-solved");
+  await write(page, own(await saved(page)));
+  await sign(page, "register", "// older");
+  const other = await context.newPage();
+  await open(other, "./#scenario=script/register");
+  await sign(other, "register", "// newer");
+  await button(page, "Test").click();
+  await expect(result(page)).toContainText("All checks passed in");
+  expect(await page.evaluate(() => localStorage.getItem("quorate.draft.register"))).toContain("// newer");
+});
+
+test("a failed test is told without backticks", { tag: "@heavy" }, async ({ page }) => {
+  await open(page, "./#scenario=script/register");
+  await write(page, "// exercise: register\nexport function request(node, id) { node.reply(id, 7); }\n");
+  await failTest(page);
+  await expect(result(page).getByRole("status")).toContainText("reply");
+  await page.keyboard.press("End");
+  await expect(page.locator(".say h2")).not.toHaveText(/^Test failed/);
+  for (const said of [result(page), page.locator(".code-defect"), page.locator(".say")]) await expect(said).not.toContainText("`");
+});
+
 test("a browser that stores nothing says so", async ({ page }) => {
   await page.addInitScript(() => (Storage.prototype.setItem = () => { throw new DOMException("full", "QuotaExceededError"); }));
   await open(page, "./#scenario=script/register");

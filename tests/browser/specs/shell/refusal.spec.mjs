@@ -3,7 +3,7 @@ import { alert, linkTo, open, overflows, settled, traceOf } from "../../support/
 
 const plain = { version: 1, protocol: "raft" };
 const links = {
-  "a damaged link": ["#s=1.XY1NC8IwDIb", "`#s` must be a complete Quorate link"],
+  "a damaged link": ["#s=1.XY1NC8IwDIb", "The link is cut off or damaged."],
   "a link of a later version": ["#s=7.abc", "`#s` must be a version 1 link"],
   "the name of no scenario": ["#scenario=raft/none", "`#scenario` must be the name of a gallery scenario"],
   "a moment that is none": ["#scenario=raft/leader-crash&t=noon", "`#t` must be a time in ms, but got \"noon\"."],

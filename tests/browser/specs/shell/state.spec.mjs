@@ -2,7 +2,7 @@
 
 import { frameOf, test } from "../../support/article.mjs";
 import { expect } from "../../support/page.mjs";
-import { addressWith, kept, linkTo, timeOf, tool, votesOf } from "../../support/steps.mjs";
+import { addressWith, kept, linkTo, node, timeOf, tool, votesOf } from "../../support/steps.mjs";
 
 const button = (page, name) => page.getByRole("button", { name, exact: true });
 const cell = (page, name) => page.getByLabel(name, { exact: true });
@@ -121,4 +121,31 @@ test("the paste field grows without `field-sizing`", async ({ page }) => {
   const { height } = await text(page).boundingBox();
   await text(page).fill("S1: 1 1\nS2: 1\nS3: 1");
   await expect.poll(async () => (await text(page).boundingBox()).height).toBeGreaterThan(height + 20);
+});
+
+test("the answers follow a change of a weight or of the threshold", async ({ page }) => {
+  await stage(page, "raft", "5 6 7 / 5 8 / 5 8");
+  await cell(page, "S2, term").fill("8");
+  await expect(answers(page)).toContainText("Only S2 and S3 can win");
+  for (const _ of [2, 3]) await button(page, "Add a vote to S1").click();
+  await expect(answers(page)).toContainText("Every server can win");
+  for (const _ of [4, 5]) await page.getByRole("slider", { name: "Quorum", exact: true }).press("ArrowRight");
+  await expect(answers(page)).toContainText("Only S2 and S3 can win");
+});
+
+test("a leader that is marked as down is drawn as crashed", async ({ page }) => {
+  await stage(page, "raft", "1 1 / 1 1 / 1");
+  await cell(page, "S1, leader").click();
+  await cell(page, "S1, down").check();
+  await button(page, "Show the cluster").click();
+  await expect(node(page, "S1")).toHaveAccessibleName(/crashed/);
+  await expect(button(page, "Restart S1")).toBeVisible();
+  await expect(button(page, "Crash S1")).toHaveCount(0);
+});
+
+test("a presentation continues in the editor, with the answers hidden", async ({ page }) => {
+  await page.goto("./#scenario=raft/in-both&open=present");
+  await tool(page, "Set the state");
+  await expect(answers(page)).toContainText("Does this state violate an invariant?");
+  await expect(page.locator("html")).toHaveAttribute("data-open", "present");
 });
