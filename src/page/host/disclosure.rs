@@ -58,6 +58,11 @@ impl Host {
         if self.shows_controls(session) { session.revealed_until() } else { session.frame().at }
     }
 
+    /// Returns whether the outcome bar is shown if there is a parameter for it.
+    pub(crate) fn shows_outcome_bar(&self) -> bool {
+        self.disclosure().outcomes.get() || !self.is_narrated()
+    }
+
     /// Returns whether the timeline shows the original run's requests.
     pub(crate) fn shows_original(&self, session: &Session) -> bool {
         session.what_changed().is_some() && (self.disclosure().original.get() || !self.is_narrated())

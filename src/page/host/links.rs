@@ -84,9 +84,9 @@ pub(crate) fn link_with_original(host: &Host, scenario: &Rc<Scenario>, original:
     let mut last = last.0.borrow_mut();
     last.take_if(|(known, _)| !Rc::ptr_eq(known, original));
     let (_, named) = last.get_or_insert_with(|| (Rc::clone(original), original_link_param(original)));
+    let shown = host.active_parameter().parameter.get().filter(|_| host.shows_outcome_bar());
     let strip = PARAMETER_URL_NAMES.iter().find_map(|(name, parameter)| {
-        let index =
-            (0..=u8::MAX).find(|index| Some(parameter(*index)) == host.active_parameter().parameter.get())?;
+        let index = (0..=u8::MAX).find(|index| Some(parameter(*index)) == shown)?;
         Some(format!("&strip={name}-{index}"))
     });
     if link.len() + named.len() + RESERVED_LINK_BYTES > LINK_MAX {

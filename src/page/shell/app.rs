@@ -148,6 +148,8 @@ pub(crate) struct App {
     render_version: u32,
     /// The render version at which the column's contents last changed, and what they depended on.
     column: (u32, Option<ColumnInputs>),
+    /// The same for the side panel, which also depends on the event at the playhead.
+    side: (u32, u32),
     frame_loop: FrameLoop,
     open_dialog: Option<DialogKind>,
     /// Whether the lesson editor is open.
@@ -194,6 +196,11 @@ impl App {
         let inputs = self.host.read(|session| ColumnInputs::during_playback(session, self.host.lang()));
         if has_acted || inputs.is_none() || inputs != self.column.1 {
             self.column = (self.render_version, inputs);
+        }
+        let event = self.host.read(|session| session.frame().event);
+        let follows_time = !matches!(self.tab, InspectorTab::Why | InspectorTab::Logs | InspectorTab::Trace);
+        if self.column.0 == self.render_version || event != self.side.1 || follows_time {
+            self.side = (self.render_version, event);
         }
         true
     }
@@ -319,6 +326,7 @@ impl Component for App {
             url_options,
             render_version: 0,
             column: (0, None),
+            side: (0, 0),
             frame_loop: FrameLoop::new(ctx.link().callback(Msg::AnimationFrame)),
             open_dialog: None,
             is_editing_lesson: false,
@@ -478,6 +486,10 @@ impl App {
     /// Returns the props of the panels that do not follow the playhead.
     fn column_props(&self) -> PanelProps {
         PanelProps { version: self.column.0, ..self.panel_props() }
+    }
+
+    fn side_props(&self) -> PanelProps {
+        PanelProps { version: self.side.0, ..self.panel_props() }
     }
 
     fn view_header(&self) -> Html {

@@ -2,8 +2,8 @@
 //! action, and a few times per second during playback or computation.
 //!
 //! In each frame, the loop runs the simulation for up to 8 ms and then draws the result. For JavaScript nodes, the
-//! budget rises to 30 ms while playback is paused. Frequently changing panels are rendered eight times per second, or
-//! twice if only the progress of a script's run changes. The playground requests no frames while it is idle. Animations
+//! budget rises to 30 ms while playback is paused. The timeline is rendered eight times per second, or twice if only
+//! the progress of a script's run changes, and the other panels only if their values have changed. The playground requests no frames while it is idle. Animations
 //! are drawn outside the virtual DOM.
 
 use crate::host::Host;

@@ -285,11 +285,15 @@ pub(crate) fn ClusterDiagram(props: &ClusterDiagramProps) -> Html {
         .read(Session::is_at_deciding_vote)
         .then(|| html! { <b>{ crate::words::DECIDING_VOTE.get(lang) }</b> });
     let round = vote.or(round);
+    // A reader who has just asked for the controls needs the hint.
+    let needs_hint = told && host.disclosure().controls.get() && !host.read(Session::is_edited);
     let bar = views::render_view_bar(
         host,
         &live,
         lang,
-        round.clone().filter(|_| !(has_round_line || is_annotated || is_fresh || told && is_playing)),
+        round
+            .clone()
+            .filter(|_| !(has_round_line || needs_hint || is_annotated || is_fresh || told && is_playing)),
     );
     let sequence = sequence_view(props, &live, (width, height));
     let live = live.borrow();

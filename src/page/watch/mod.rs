@@ -106,6 +106,7 @@ pub(crate) fn Stage(StageProps { panel, column, mode, on_mode, panels }: &StageP
         "watch-main",
         host.read(sandbox::is_sandbox_open).then_some("live"),
         has_controls.then_some("has-controls"),
+        host.read(|session| session.selection().fault().map(|_| "moves-fault")),
         panels.side.is_some().then_some("has-side"),
         (mode == PageMode::Watch && embed.is_none() && host.read(is_inviting)).then_some("fresh"),
     );

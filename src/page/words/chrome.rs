@@ -47,6 +47,7 @@ super::words! {
     THEME_DARK: "Theme: dark";
     UNDO: "Undo";
     REDO: "Redo";
+    SKIP: "Skip to the timeline";
     TOOLS: "Tools";
     KEYS_HELP: "Keyboard shortcuts";
     COMPUTING: "Computing… {n} %";

@@ -166,8 +166,8 @@ export async function dialogOf(page, name) {
 
 /** Adds a fault at the playhead. */
 export async function addFault(page, kind) {
-  await press(page, "Add a fault");
-  await press(page, kind);
+  await timelineTool(page, "Add a fault");
+  await timelineTool(page, kind);
 }
 
 /** Unfolds the analysis of the weights. */
@@ -245,3 +245,13 @@ export async function drag(page, from, to) {
   await page.mouse.move(...to, { steps: 8 });
   await page.mouse.up();
 }
+
+/** Opens a story and reveals its controls; the trace of its run. */
+export async function openToChange(page, address = "./#scenario=raft/in-both") {
+  await page.goto(address);
+  await changeThisRun(page);
+  return traceOf(page);
+}
+
+/** Presses one of the tools that the Details view adds to the timeline. */
+export const timelineTool = (page, name) => button(page.getByRole("group", { name: /^(Timeline tools|时间线工具)$/ }), name).click();

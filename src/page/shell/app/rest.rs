@@ -394,7 +394,7 @@ fn view_header_items(app: &App) -> (Html, Html) {
         />
     };
     // There is no verdict while the starting state is being edited.
-    let panel = if app.mode == PageMode::Details { app.panel_props() } else { app.column_props() };
+    let panel = if app.mode == PageMode::Details { app.side_props() } else { app.column_props() };
     let status = (!host.read(Session::is_state_editor_shown))
         .then(|| html! { <HeaderStatus {panel} searches={app.searches.clone()} /> });
     (status.unwrap_or_default(), tools)
@@ -414,7 +414,7 @@ fn view(app: &App, ctx: &Context<App>) -> Html {
     if let Some(view) = app.url_options.view.filter(|_| is_embedded) {
         return view_embedded_part(app, ctx, view, top);
     }
-    let (panel, code) = (app.panel_props(), script::render_code_panel(app.panel_props()));
+    let (panel, code) = (app.panel_props(), script::render_code_panel(app.side_props()));
     let table =
         host.read(models_real_cluster).then(|| html! { <FaultTolerancePanel ..app.column_props() /> });
     let mut panels = StagePanels {
@@ -436,13 +436,21 @@ fn view(app: &App, ctx: &Context<App>) -> Html {
         panels.side = Some(view_side_panel(app, ctx, code));
         panels.timeline = Some(Callback::from(lanes::render_details));
     }
-    app.view_page(ctx, top, app.view_stage(panels))
+    // Moves the focus past the setup without changing the fragment, as that describes the open scenario.
+    let skip = |event: MouseEvent| {
+        event.prevent_default();
+        dom::focus("#timeline");
+    };
+    let skip = has_details.then(
+        || html! { <a class="skip" href="#timeline" onclick={skip}>{ words::SKIP.get(host.lang()) }</a> },
+    );
+    app.view_page(ctx, html! { <>{ skip }{ top }</> }, app.view_stage(panels))
 }
 
 /// Renders the panel that the Details view adds beside the diagram: the inspector or the lesson editor, which take turns
 /// with the code. The inspector is shown while a solution is being recorded.
 fn view_side_panel(app: &App, ctx: &Context<App>, code: Option<Html>) -> Html {
-    let (panel, lang) = (app.panel_props(), app.host.lang());
+    let (panel, lang) = (app.side_props(), app.host.lang());
     let records = app.host.read(|session| session.recording().is_some());
     let is_editing_lesson = app.is_editing_lesson && !app.host.read(Session::plays_recording);
     let shows_code = app.shows_code && code.is_some();

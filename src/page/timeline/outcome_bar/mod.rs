@@ -93,7 +93,7 @@ pub(crate) fn render_what_if(props: OutcomeBarProps) -> Html {
         is_compared.then(|| toggle(text!("Original run"), |own| &own.original)),
         parameter.map(|_| toggle(text!("Try other values"), |own| &own.outcomes)),
     ];
-    let bar = parameter.filter(|_| host.disclosure().outcomes.get() || !host.is_narrated());
+    let bar = parameter.filter(|_| host.shows_outcome_bar());
     html! {
         <>
             <div>{ for bar.map(|parameter| html! { <TimelineOutcomeBar key={format!("{parameter:?}")} {parameter} props={props.clone()} /> }) }</div>

@@ -27,7 +27,7 @@ for (const viewport of [{ width: 1440, height: 900 }, { width: 390, height: 844 
     await check(page, "the catalogue", "dialog");
     await dialog(page).getByRole("button", { name: "Play Paxos", exact: true }).click();
     await expect(dialog(page)).toHaveCount(0);
-    await expect(page.getByRole("banner").getByText("Paxos in a minute")).toBeVisible();
+    await expect(page.getByRole("banner").getByText("The second proposer adopts the value")).toBeVisible();
   });
 }
 

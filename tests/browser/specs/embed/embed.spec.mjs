@@ -42,7 +42,7 @@ test("a view in an article leaves the article, its address and the storage alone
   const before = await page.evaluate(() => history.length);
   const trace = await traceOf(frame);
   await expect(transport(frame).getByRole("button", { name: "Play", exact: true }), "it starts paused").toBeVisible();
-  await transport(frame).getByRole("button", { name: "Step forward" }).click();
+  await transport(frame).getByRole("button", { name: "Step", exact: true }).click();
   await expect.poll(() => timeOf(frame)).toBeGreaterThan(300);
   await addFault(frame, "Crash");
   await expect(frame.locator("[data-trace]")).not.toHaveAttribute("data-trace", trace);

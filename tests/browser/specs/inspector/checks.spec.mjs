@@ -1,5 +1,5 @@
 import { expect, test } from "../../support/page.mjs";
-import { inspector, linkTo, open, press, seek, switchLanguage, tab, timeOf } from "../../support/steps.mjs";
+import { inspector, linkTo, open, press, seek, switchLanguage, tab, timeOf, timelineTool } from "../../support/steps.mjs";
 
 /** The card of a property. */
 const property = (page, name) => inspector(page).getByRole("listitem").filter({ has: page.getByText(name, { exact: true }) });
@@ -41,10 +41,10 @@ test("what is stuck has a sign of its own, says what lacks, and is a stop of n a
 
   const sign = flag(page, /^Voters learn the outcome misses its deadline here/);
   await expect(sign).toHaveClass(/stuck/);
-  await press(page, "Go to the start");
+  await press(page, "Start again");
   const seen = [];
   for (let stops = 0; stops < 40 && !seen.includes(at); stops += 1) {
-    await press(page, "Next notable event");
+    await timelineTool(page, "Next notable event");
     seen.push(await timeOf(page));
   }
   expect(seen).toContain(at);

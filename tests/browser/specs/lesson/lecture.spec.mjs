@@ -1,7 +1,7 @@
 // The lecture on Raft elections, given with a clicker in Present mode.
 
 import { expect, test } from "../../support/page.mjs";
-import { node, traceOf, votesOf } from "../../support/steps.mjs";
+import { changeThisRun, node, traceOf, votesOf } from "../../support/steps.mjs";
 
 const TITLES = [/^The first election/, /^A split vote/, /^Half is not a majority/, /^A leader in the minority/, /^Figure 8/];
 
@@ -89,6 +89,7 @@ for (const [story, steps] of [["first-election", 12], ["in-both", 3]]) {
     const caption = page.locator(".say h2");
     for (let step = 0; step < steps; step += 1) await page.keyboard.press("PageDown");
     await expect(page.locator(".watch-steps .on")).toHaveCount(steps + 1);
+    await changeThisRun(page);
     const [prepared, size] = await caption.evaluate((caption) => [caption.textContent, getComputedStyle(caption).fontSize]);
     await page.getByRole("button", { name: "Add a vote to S1" }).click();
     const back = page.getByRole("button", { name: "Back to the lesson" });

@@ -6,7 +6,7 @@ import { addressWith, caption, expectTrace, faults, gallery, inspector, linkTo, 
 
 const lesson = (page) => page.getByRole("region", { name: "Lesson", exact: true });
 const steps = (page) => lesson(page).getByRole("region", { name: "Steps" }).getByRole("list").first().locator("> li");
-const write = (page) => tool(page, "Lesson");
+const write = (page) => tool(page, "Write a lesson");
 /** Adds a step. What is typed next goes into its text, which has the focus by then. */
 const add = async (page, what) => {
   await lesson(page).getByRole("group", { name: /^Add at/ }).getByRole("button", { name: what }).click();
@@ -244,7 +244,7 @@ test("what a goal asks for is its author's choice; until then it is kept, and vi
   await expect(pupil.getByRole("img", { name: "Step 1 of 1" })).toBeVisible();
   await addressWith(page, ({ story = [] }) => JSON.stringify(story).includes("Have S1 lead."));
   await page.reload();
-  await tool(page, "Lesson");
+  await tool(page, "Write a lesson");
   await steps(page).last().getByRole("button", { name: /Have S1 lead/ }).click();
   await expect(condition).toHaveText(/^Choose a condition/);
 
@@ -302,7 +302,7 @@ test("who opens another scenario while recording finds their attempt again", { t
   const before = await traceOf(page);
   await weigh(page, "S4", 0);
   const tried = await traceAfter(page, before);
-  await gallery(page, "Raft in a minute");
+  await gallery(page, "Why writes survive crashes");
   await expect(recorder).toHaveCount(0);
   await expect(page.getByText("The solution you were recording has been kept.")).toBeVisible();
   await page.locator("header").getByRole("button", { name: "Undo" }).click();

@@ -24,7 +24,7 @@ test("a goal that is missed by its deadline names the deadline", async ({ page }
 test("after a reload, the reader's own answer stays theirs, and a shown solution stays an example", async ({ page }) => {
   await page.goto("./#scenario=raft/in-both&goal=9");
   await expect(votesOf(page, "S1")).toBeVisible();
-  for (const _ of [2, 3]) await button(page, "Add a vote to S1").click();
+  await button(page, "Add a vote to S1").dblclick();
   for (const heading of ["Goal reached!", "Example solution"]) {
     await expect(caption(page)).toHaveText(heading);
     await addressWith(page, ({ weights }) => weights?.[0] === 3 && page.url().includes("&own=") === (heading === "Goal reached!"));
@@ -37,7 +37,7 @@ test("after a reload, the reader's own answer stays theirs, and a shown solution
 });
 
 test("a first caption is not shown before its time", async ({ page }) => {
-  await page.goto(`./${linkTo({ version: 1, protocol: "raft", title: "Late", story: [{ at: 1458, say: "Now it begins." }] })}`);
+  await page.goto(`./${linkTo({ version: 1, protocol: "raft", title: "Late", story: [{ when: { at: 1458 }, say: "Now it begins." }] })}`);
   await expect(caption(page)).toHaveText("Late");
   await page.keyboard.press("ArrowRight");
   await expect(caption(page)).toHaveText("Now it begins.");

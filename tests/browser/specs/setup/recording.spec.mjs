@@ -1,6 +1,6 @@
 import { readFile } from "node:fs/promises";
 import { expect, test } from "../../support/page.mjs";
-import { alert, expectTrace, faults, inspector, leaders, node, open, press, setup, stage, tab, traceAfter, traceOf, weigh } from "../../support/steps.mjs";
+import { alert, expectTrace, faults, inspector, leaders, node, open, press, setup, stage, tab, timelineTool, traceAfter, traceOf, weigh } from "../../support/steps.mjs";
 
 const etcd = await readFile(new URL("../../../../examples/etcd/leader-killed.jsonl", import.meta.url), "utf8");
 
@@ -23,11 +23,11 @@ test("a dropped recording of etcd plays, cannot be changed, and keeps the work b
   await expect(page).toHaveTitle("The leader is killed · Quorate");
   await expect(leaders(page)).toHaveAccessibleName(/^S1, leader, term 2/);
 
-  await press(page, "Next notable event");
+  await timelineTool(page, "Next notable event");
   await expect(node(page, "S1")).toHaveAccessibleName(/crashed/);
-  await press(page, "Next notable event");
+  await timelineTool(page, "Next notable event");
   await expect(stage(page)).toContainText("S3 is now candidate (term 3).");
-  await press(page, "Step forward");
+  await press(page, "Step");
   await tab(page, "Messages").click();
   await expect(inspector(page).getByRole("button", { name: /^MsgVote.*S3.*S2/ })).toBeVisible();
   await tab(page, "Clients").click();

@@ -52,7 +52,7 @@ test("typing survives playback, and a slow heartbeat is judged by its future", a
   await field(page, "Heartbeat").click();
   await page.keyboard.type("1.65 s\n", { delay: 200 });
   await expect(field(page, "Heartbeat")).toHaveValue("1.65 s");
-  const changes = page.locator(".changes-panel");
+  const changes = page.locator(".changes-table");
   await expect(changes).toContainText("including 8.25 s not yet played");
   await expect(changes).not.toContainText("The outcome is the same");
 });

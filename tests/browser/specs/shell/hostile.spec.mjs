@@ -121,7 +121,7 @@ for (const [what, bytes, sentence] of [
     await page.evaluate((link) => { location.hash = link; }, link);
     await expect(alert(page)).toContainText(`Failed to open. ${sentence}`);
     expect(await traceOf(page)).toBe(before);
-    await press(page, "Step forward");
+    await press(page, "Step");
   });
 }
 

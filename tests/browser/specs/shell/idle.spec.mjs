@@ -25,6 +25,6 @@ test("a paused page asks for no animation frames, a playing one does", async ({ 
   await expect.poll(() => framesInASecond(page), "while it plays").toBeGreaterThan(5);
   await press(page, "Pause");
   await expect.poll(() => framesInASecond(page), "paused").toBeLessThanOrEqual(2);
-  await press(page, "Step forward");
+  await press(page, "Step");
   await expect.poll(() => framesInASecond(page), "after a step").toBeLessThanOrEqual(2);
 });

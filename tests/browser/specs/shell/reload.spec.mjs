@@ -128,5 +128,5 @@ test("a link that is followed just after a change opens, although a busy page he
   // Long enough for the change to be written, if the address were still its own.
   await page.waitForTimeout(2_000);
   await page.evaluate(() => dispatchEvent(new HashChangeEvent("hashchange")));
-  await expect(page.getByRole("banner").getByText("Paxos in a minute")).toBeVisible();
+  await expect(page.getByRole("banner").getByText("The second proposer adopts the value")).toBeVisible();
 });

@@ -82,5 +82,5 @@ test("dragging one node onto another changes nothing", async ({ page }) => {
 test("a MySQL source that is down and cut off can be restarted and reconnected", async ({ page }) => {
   const faults = [{ partition: [["S1"]], from: 500 }, { crash: "S1", from: 600 }];
   await visit(page, `${linkTo({ version: 1, protocol: "mysql-semisync", nodes: 3, faults })}&live=1`);
-  for (const name of [/^Promote/, /^Restart/, /^Heal/]) await expect(page.getByRole("button", { name })).toBeInViewport({ ratio: 1 });
+  for (const name of [/^Promote/, /^Restart/, /^Heal the network/]) await expect(page.getByRole("button", { name })).toBeInViewport({ ratio: 1 });
 });

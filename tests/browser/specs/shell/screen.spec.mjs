@@ -1,7 +1,7 @@
 // One screen: the details open around the same picture, and few controls are in view.
 
 import { expect, test } from "../../support/page.mjs";
-import { caption, linkTo, tab, timeOf, traceAfter, traceOf } from "../../support/steps.mjs";
+import { linkTo, openToChange, tab, timeOf, traceAfter, traceOf } from "../../support/steps.mjs";
 
 const details = (page) => page.getByRole("button", { name: "Details" });
 
@@ -13,7 +13,7 @@ function controls(page) {
       const { left, top, width, height } = control.getBoundingClientRect();
       return control.checkVisibility() && control.contains(document.elementFromPoint(left + width / 2, top + height / 2));
     };
-    const apart = [...all].filter((control) => !control.closest(".pic-field, .sq-view, .pic-views > * + *, .votes-bar, .votes-steps, .glance, .live-transport, .pic-lanes, .strip, .edits > li + li, .time-parts"));
+    const apart = [...all].filter((control) => !control.closest(".pic-field, .sq-view, .pic-views > * + *, .votes-bar, .votes-steps, .glance, .live-transport, .timeline-tools, .what-if, .strip, .edits > li + li, .time-parts"));
     return ["picture", "bar", "timeline", "strip", ...apart.filter(isInView).map((control) => control.ariaLabel ?? control.textContent)];
   });
 }
@@ -36,7 +36,7 @@ for (const moment of ["raft/in-both", "raft/in-both&t=520", "raft/in-both&goal=9
 }
 
 test("the same limits hold after edits", async ({ page }) => {
-  await page.goto("./#scenario=raft/in-both");
+  await openToChange(page);
   for (const name of ["S1", "S2"]) await page.getByRole("slider", { name: `${name}’s votes` }).press("ArrowRight");
   await expect(page.getByRole("button", { name: /^Revert: /, includeHidden: true })).toHaveCount(2);
   await expectFewControls(page);
@@ -47,7 +47,7 @@ test("the details keep the moment and the sentence, draw the logs once, and are 
   await traceOf(page);
   const sentence = await page.getByRole("heading", { level: 2 }).innerText();
   await details(page).click();
-  await expect(caption(page).filter({ hasText: sentence })).toBeVisible();
+  await expect(page.locator(".say h2")).toHaveText(sentence);
   expect(await timeOf(page)).toBe(520);
   const [drawn, listed] = [page.locator(".sc-log"), page.getByRole("button", { name: /^S1, index 1/ })];
   await expect(drawn).toHaveCount(5);
@@ -64,8 +64,7 @@ test("the details keep the moment and the sentence, draw the logs once, and are 
 });
 
 test("where weights do not decide, the setting that does stands with the votes", async ({ page }) => {
-  await page.goto("./#scenario=primary-backup/split-brain");
-  const before = await traceOf(page);
+  const before = await openToChange(page, "./#scenario=primary-backup/split-brain");
   await page.getByRole("region", { name: "Settings" }).getByRole("switch", { name: "Wait for backups" }).check();
   const waiting = await traceAfter(page, before);
   await page.goto(`./${linkTo({ version: 1, protocol: "abd", nodes: 9, quorums: { grid: { rows: 3, columns: 3 } } })}&open=watch`);

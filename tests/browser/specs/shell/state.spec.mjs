@@ -2,7 +2,7 @@
 
 import { frameOf, test } from "../../support/article.mjs";
 import { expect } from "../../support/page.mjs";
-import { addressWith, kept, linkTo, node, timeOf, tool, votesOf } from "../../support/steps.mjs";
+import { addressWith, kept, linkTo, node, openToChange, timeOf, tool, votesOf } from "../../support/steps.mjs";
 
 const button = (page, name) => page.getByRole("button", { name, exact: true });
 const cell = (page, name) => page.getByLabel(name, { exact: true });
@@ -76,7 +76,7 @@ test("a state that is too large to edit still opens with its answers", async ({ 
 
 test("the last edit in any tab is stored, and playback in another tab leaves it alone", async ({ page, context }) => {
   const story = await context.newPage();
-  await story.goto("./#scenario=raft/in-both");
+  await openToChange(story);
   await votesOf(story, "S2").press("ArrowRight");
   await expect.poll(async () => (await kept(story))?.weights?.[1]).toBe(2);
   await stage(page, "raft", "5 6 7 / 5 8 / 5 8");
@@ -127,9 +127,9 @@ test("the answers follow a change of a weight or of the threshold", async ({ pag
   await stage(page, "raft", "5 6 7 / 5 8 / 5 8");
   await cell(page, "S2, term").fill("8");
   await expect(answers(page)).toContainText("Only S2 and S3 can win");
-  for (const _ of [2, 3]) await button(page, "Add a vote to S1").click();
+  await button(page, "Add a vote to S1").dblclick();
   await expect(answers(page)).toContainText("Every server can win");
-  for (const _ of [4, 5]) await page.getByRole("slider", { name: "Quorum", exact: true }).press("ArrowRight");
+  for (let step = 0; step < 2; step += 1) await page.getByRole("slider", { name: "Quorum", exact: true }).press("ArrowRight");
   await expect(answers(page)).toContainText("Only S2 and S3 can win");
 });
 

@@ -1,5 +1,5 @@
 import { expect, test } from "../../support/page.mjs";
-import { expectTrace, leaders, node, open, stage, traceAfter, transport, unfoldWeights } from "../../support/steps.mjs";
+import { button, expectTrace, leaders, node, open, setup, tab, traceAfter, transport, weigh } from "../../support/steps.mjs";
 
 const phone = { hasTouch: true, isMobile: true, viewport: { width: 390, height: 844 }, deviceScaleFactor: 2 };
 
@@ -24,43 +24,23 @@ test("a tap on a node offers what can be done to it, and a crash works", async (
   await expect(list).toHaveCount(0);
 });
 
-test("a phone has every place in its bar, and undo among the tools", { tag: "@smoke" }, async ({ visitor }) => {
+test("a phone scrolls to every panel of the Details view, and keeps Undo in reach", { tag: "@smoke" }, async ({ visitor }) => {
   const page = await visitor(phone);
   const before = await open(page);
-  const bar = page.getByRole("navigation", { name: "Views" });
-  await bar.getByRole("button", { name: "Setup" }).tap();
-  await unfoldWeights(page);
-  const box = page.getByRole("spinbutton", { name: "Weight of S5" });
-  await expect(box).toBeVisible();
-  await box.fill("7");
-  await box.press("Enter");
+  await weigh(page, "S5", 7);
   await traceAfter(page, before);
-  await bar.getByRole("button", { name: "Faults" }).tap();
-  await expect(page.getByRole("heading", { name: "Fault schedule" })).toBeVisible();
-  await bar.getByRole("button", { name: "Why" }).tap();
-  await expect(page.getByRole("heading", { name: "Why this happened" })).toBeVisible();
-  await bar.getByRole("button", { name: "Diagram" }).tap();
-  await expect(stage(page)).toBeVisible();
-
-  await page.getByRole("button", { name: "Tools" }).tap();
-  await page.getByRole("button", { name: "Undo" }).tap();
+  await tab(page, "Faults").tap();
+  await expect(page.getByRole("heading", { name: "Fault schedule" })).toBeInViewport();
+  await setup(page).getByRole("combobox").first().scrollIntoViewIfNeeded();
+  await expect(button(page, "Undo")).toBeInViewport();
+  await button(page, "Undo").tap();
   await expectTrace(page, before);
-});
-
-test("where no node keeps a log, a phone's bar leads to the state", { tag: "@full" }, async ({ visitor }) => {
-  const page = await visitor(phone);
-  await open(page, "./#scenario=version-store/siblings&t=1060");
-  const bar = page.getByRole("navigation", { name: "Views" });
-  await expect(bar.getByRole("button", { name: "Logs" })).toHaveCount(0);
-  await bar.getByRole("button", { name: "State" }).tap();
-  await expect(page.getByRole("tab", { name: "State" })).toHaveAttribute("aria-selected", "true");
-  await expect(page.getByRole("group", { name: "Keys", exact: true })).toBeVisible();
 });
 
 test("a finger plays and pauses", { tag: "@full" }, async ({ visitor }) => {
   const page = await visitor(phone);
   await open(page);
-  await stage(page).getByRole("button", { name: "Play" }).tap();
+  await button(transport(page), "Play").tap();
   const pause = transport(page).getByRole("button", { name: "Pause", exact: true });
   await pause.tap();
   await expect(pause).toHaveCount(0);

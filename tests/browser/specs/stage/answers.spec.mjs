@@ -36,24 +36,14 @@ test("a committed entry says who made it so, by mouse and by keyboard", async ({
   await expect(why).toContainText(/^At \d+ ms: S2 learns from S1 that entries up to index \d+ are committed\. At \d+ ms: S1 commits/);
 });
 
-test("votes are changed on the node, and the answer is that of the new run", { tag: "@full" }, async ({ page }) => {
+test("votes are changed while a node's menu is open, and its answer is that of the new run", { tag: "@full" }, async ({ page }) => {
   const before = await open(page, "./#scenario=raft/leader-crash&t=190");
   await node(page, "S1").click();
-  const votes = asked(page, "S1").getByRole("group", { name: "S1’s votes" });
-  await expect(votes).toContainText("3");
-  await votes.getByRole("button", { name: "Add a vote to S1" }).click();
+  await node(page, "S1").press("+");
   await traceAfter(page, before);
-  await expect(votes).toContainText("4");
   await expect(asked(page, "S1")).toContainText("S1 (4)");
-  await votes.getByRole("button", { name: "Remove a vote from S1" }).click();
+  await node(page, "S1").press("-");
   await expectTrace(page, before);
-});
-
-test("where nobody votes, nobody's votes are changed", { tag: "@full" }, async ({ page }) => {
-  await open(page, "./#scenario=average/five-numbers&t=100");
-  await node(page, "S1").click();
-  await expect(asked(page, "S1").getByRole("button", { name: "Crash", exact: true })).toBeVisible();
-  await expect(asked(page, "S1").getByRole("group", { name: /’s votes$/ })).toHaveCount(0);
 });
 
 test("a change is answered in the protocol's own words", { tag: "@full" }, async ({ page }) => {
@@ -61,9 +51,9 @@ test("a change is answered in the protocol's own words", { tag: "@full" }, async
   await node(page, "Coordinator").click();
   await asked(page, "Coordinator").getByRole("button", { name: "Crash", exact: true }).click();
   await traceAfter(page, before);
-  const reply = inspector(page).getByRole("status").filter({ hasText: "The outage lasts 600 ms instead of 375 ms." });
-  await expect(reply).toContainText("You added “Crash of Coordinator”.");
-  await expect(inspector(page).getByRole("group", { name: "Yours" }).getByRole("img", { name: /no coordinator/ })).toBeVisible();
+  await expect(page.locator(".say h2")).toHaveText("The outage lasts 600 ms instead of 375 ms.");
+  const reply = inspector(page).getByRole("status").filter({ hasText: "You added “Crash of Coordinator”." });
+  await expect(page.locator(".time-bar").getByRole("group", { name: "Yours" }).getByRole("img", { name: /no coordinator/ })).toBeVisible();
   await expect(reply).not.toContainText(/leader|led/);
 });
 

@@ -108,7 +108,7 @@ test("a request is a pin on the timeline, which is dragged, moved by keys and re
     await expect(pin).toHaveAttribute("aria-valuenow", "590");
     await pin.press("Delete");
     await expectTrace(page, before);
-    await expect(page.locator(":is(.glance-scrub, .pic-head):focus")).toHaveCount(1);
+    await expect(page.locator(".glance-scrub:focus")).toHaveCount(1);
   }
 });
 

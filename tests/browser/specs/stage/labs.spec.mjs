@@ -17,7 +17,7 @@ test("a second protocol stands beside the first, by one clock, and goes again", 
   const strip = strips(page).getByRole("img", { name: /^Raft requests so far: \d+ answered, \d+ rejected/ });
   await expect(strip).toBeVisible();
   await expect(strips(page).getByRole("img", { name: /^Paxos requests so far:/ })).toBeVisible();
-  await press(page, "Step forward");
+  await press(page, "Step");
   await expect.poll(() => timeOf(page)).toBeGreaterThanOrEqual(700);
 
   // The one that is looked at is the one of the panels.

@@ -1,5 +1,5 @@
 import { expect, test } from "../../support/page.mjs";
-import { leaders, linkTo, middleOf, node, open, press, seek, settled, stage } from "../../support/steps.mjs";
+import { leaders, linkTo, middleOf, node, open, seek, settled, stage, timelineTool } from "../../support/steps.mjs";
 
 /** Where the messages are painted on the stage: the middle of all that is there. */
 function painted(page) {
@@ -24,7 +24,7 @@ function painted(page) {
 async function moments(page) {
   await open(page, "./#scenario=raft/two-leaders");
   await seek(page, 300);
-  await press(page, "Next notable event");
+  await timelineTool(page, "Next notable event");
   const seen = new Set();
   for (let moments = 0; moments < 3; moments += 1) {
     await page.getByRole("slider", { name: "Playhead" }).press("Shift+ArrowRight");
@@ -57,7 +57,7 @@ async function farFromHalfWay(page) {
   });
   await page.setViewportSize({ width: 1440, height: 1000 });
   await open(page, "./#scenario=raft/leader-crash");
-  await press(page, "Next notable event");
+  await timelineTool(page, "Next notable event");
   await expect(node(page, "S1")).toHaveAccessibleName(/^S1, 3 votes, candidate/);
   await settled(page);
   const [[x, y], [u, v]] = [await middleOf(node(page, "S1")), await middleOf(node(page, "S2"))];

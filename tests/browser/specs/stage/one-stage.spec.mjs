@@ -153,7 +153,7 @@ test("no scroll on a phone changes the cluster", { tag: "@chromium" }, async ({ 
       const start = page.locator(part).last();
       await start.evaluate((own) => own.scrollIntoView({ block: "center" }));
       const [[x, y], top] = [await middleOf(start), await page.locator("main").evaluate((main) => main.scrollTop)];
-      const direction = top > 0 ? 1 : -1;
+      const direction = top > 100 ? 1 : -1;
       await session.send("Input.synthesizeScrollGesture", { x, y, xDistance: 25, yDistance: direction * 150, gestureSourceType: "touch" });
       expect(await page.locator("main").evaluate((main) => main.scrollTop), part).not.toBe(top);
       await expect(button(page, "Undo"), part).toHaveAttribute("aria-disabled", "true");

@@ -1,7 +1,7 @@
 // A fault is dragged wherever it is drawn, and the strip says what other values would do.
 
 import { expect, test } from "../../support/page.mjs";
-import { expectTrace, faults, middleOf, open, openAllChanges, setup, traceAfter, traceOf } from "../../support/steps.mjs";
+import { button, expectTrace, faults, middleOf, open, openAllChanges, openToChange, traceAfter } from "../../support/steps.mjs";
 
 const strip = (page) => page.getByRole("slider", { name: "What if?" });
 const expectRange = (page, text) => expect(strip(page)).toHaveAttribute("aria-valuetext", text);
@@ -9,8 +9,8 @@ const sentence = (page) => page.getByRole("heading", { level: 2 });
 const start = (page) => page.getByRole("slider", { name: "Crash of S1: start" });
 
 test("the crash of the first story is dragged to where a write arrives but times out", async ({ page }) => {
-  await page.goto("./#scenario=raft/in-both");
-  const before = await traceOf(page);
+  const before = await openToChange(page);
+  await button(page, "Try other values").click();
   const [x, y] = await middleOf(start(page).locator(".fault-edge"));
   await page.mouse.move(x, y);
   await page.mouse.down();
@@ -25,8 +25,8 @@ test("the crash of the first story is dragged to where a write arrives but times
 });
 
 test("keys move a fault's edge and choose a range; an edge stops before the other", async ({ page }) => {
-  await page.goto("./#scenario=raft/in-both");
-  await traceOf(page);
+  await openToChange(page);
+  await button(page, "Try other values").click();
   await start(page).press("ArrowLeft");
   await expect(start(page)).toHaveAttribute("aria-valuenow", "320");
   await strip(page).press("ArrowLeft");
@@ -38,14 +38,15 @@ test("keys move a fault's edge and choose a range; an edge stops before the othe
   await page.mouse.down();
   await page.mouse.move(0, y, { steps: 4 });
   await page.mouse.up();
-  await expect(page.getByRole("alert")).toContainText("its end time must be after its start time");
+  await expect(end).toHaveAttribute("aria-valuenow", /^26[12]$/);
 });
 
 test("a finger moves the crash on a phone", { tag: "@full" }, async ({ visitor }) => {
   const page = await visitor({ hasTouch: true, isMobile: true, viewport: { width: 390, height: 844 } });
-  await page.goto("./#scenario=raft/in-both");
-  const before = await traceOf(page);
+  const before = await openToChange(page);
+  await button(page, "Try other values").click();
   await start(page).locator(".fault-edge").tap();
+  await strip(page).scrollIntoViewIfNeeded();
   // The range is a few pixels wide, and the finger lands beside it.
   const [x, y] = await middleOf(strip(page).locator(".tone-warn rect").nth(-2));
   await page.touchscreen.tap(x + 8, y);
@@ -66,7 +67,7 @@ test("in the workbench, a press on the strip moves a fault to where it does no h
 
 test("the other values of a threshold are foretold while its slider is in use", { tag: "@full" }, async ({ page }) => {
   const before = await open(page, "./#scenario=paxos/unsafe-thresholds");
-  const prepare = setup(page).getByRole("slider", { name: /prepare/i });
+  const prepare = page.getByRole("slider", { name: /prepare/i });
   await prepare.focus();
   await expectRange(page, /= 2–3: “Chosen value is stable” is violated$/);
   await prepare.press("ArrowRight");

@@ -1,5 +1,5 @@
 import { expect, test } from "../../support/page.mjs";
-import { linkTo, open, playhead, press, settled, timeOf, transport } from "../../support/steps.mjs";
+import { linkTo, open, playhead, press, settled, timeOf, timelineTool, transport } from "../../support/steps.mjs";
 
 const minute = linkTo({ version: 1, protocol: "raft", duration: 60_000 });
 const shown = (page) => page.getByRole("slider", { name: "Visible time range" });
@@ -9,7 +9,7 @@ const back = (page) => page.getByRole("button", { name: /^Back to the playhead/ 
 /** A minute of which a second or so is shown, the playhead at 300 ms. */
 async function zoomed(page) {
   await open(page, `./${minute}&t=300`);
-  for (let presses = 0; presses < 6; presses += 1) await press(page, "Zoom in");
+  for (let presses = 0; presses < 6; presses += 1) await timelineTool(page, "Zoom in");
   await expect(shown(page)).toHaveAttribute("aria-valuemax", "59062.5");
 }
 
@@ -51,7 +51,7 @@ test("a step leads back to the playhead, and playing stays with whoever looks el
   await zoomed(page);
   await shown(page).press("End");
   await expect(back(page)).toBeVisible();
-  await press(page, "Step forward");
+  await press(page, "Step");
   await expect(back(page)).toHaveCount(0);
   await press(page, "Play");
   await shown(page).press("End");
