@@ -24,7 +24,7 @@ export async function strips({ times }) {
   for (const story of firstStories()) {
     for (const [kind, handle] of Object.entries({ weight: ".votes [role=slider]", fault: ".fault-whole" })) {
       const { page } = await visit(times);
-      await open(page, `${HOME}#scenario=${story}`);
+      await open(page, `${HOME}#scenario=${story}&open=workbench`);
       // The part with the strip is fetched meanwhile.
       await page.waitForTimeout(1_500);
       const ms = await page.evaluate(waited, handle);

@@ -438,6 +438,8 @@ export interface SweepRow extends Record<SweepOutcome, number> {
   /** The requests in all these runs, and those that were answered. */
   asked: number;
   answered: number;
+  /** The runs that are not timed, because the leader kept working through the crash. */
+  no_election: number;
   /** Of the measured time; `null` if none is measured, or too many runs never reach `to`. */
   median_ms: number | null;
   mean_ms: number | null;

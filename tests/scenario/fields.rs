@@ -8,7 +8,7 @@ use serde_json::{Value, json};
 use std::collections::BTreeSet;
 
 /// The members that are said about a run.
-const SAID: [&str; 12] = [
+const SAID: [&str; 13] = [
     "id",
     "title",
     "text",

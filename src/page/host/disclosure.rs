@@ -23,13 +23,13 @@ impl Host {
         &self.inner.disclosure
     }
 
-    /// Hides what the reader has asked for. An embed with full controls hides nothing but the original run, and a
-    /// figure shows its whole run.
+    /// Hides what the reader has asked for. An embed with full controls hides nothing but the original run. A
+    /// figure and an embed without controls have no button to ask with, so they show their whole run.
     pub(crate) fn reset_disclosure(&self) {
         let Disclosure { controls, original, outcomes } = self.disclosure();
         let options = self.page().url_options();
         outcomes.set(options.is_embedded && options.controls == EmbedControls::Full);
-        controls.set(outcomes.get() || options.is_figure);
+        controls.set(outcomes.get() || options.is_figure || options.controls == EmbedControls::None);
         original.set(false);
     }
 

@@ -43,8 +43,10 @@ pub(crate) struct LazyFunctions {
     /// weights alone determine it.
     pub(crate) render_deciding_setting: fn(&PanelProps) -> Option<Html>,
     pub(crate) render_goal: fn(GoalProps) -> Html,
-    /// Renders the user's earlier answer to the current question.
-    pub(crate) render_earlier_answer: fn(&PanelProps) -> Html,
+    /// Renders a story's caption and the buttons below it.
+    pub(crate) render_story_status: fn(&PanelProps, PageMode) -> Html,
+    /// Renders a timeline's faults between two y coordinates. The last argument says whether it belongs to a figure.
+    pub(crate) render_fault_rows: fn(&PanelProps, Lanes, (f64, f64), bool) -> Html,
     /// Prepares a figure's Sequence view to illustrate a time, and returns the time at which it is complete.
     pub(crate) prepare_sequence_figure: fn(&Host, &Session, Time) -> Time,
 }

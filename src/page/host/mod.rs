@@ -353,50 +353,6 @@ impl Host {
         self.refresh();
     }
 
-    /// Renders the context menu for an element of the diagram. Like the other `render_` methods, it renders nothing
-    /// until the editing code is loaded.
-    pub(crate) fn render_context_menu(&self, place: &ContextMenuAnchor) -> Html {
-        self.inner
-            .lazy_functions
-            .get()
-            .map(|rest| (rest.render_context_menu)(self, place))
-            .unwrap_or_default()
-    }
-
-    pub(crate) fn render_sequence_view(&self, props: SequenceProps) -> Html {
-        self.inner.lazy_functions.get().map(|rest| (rest.render_sequence_view)(props)).unwrap_or_default()
-    }
-
-    /// Renders the markers of manual actions on a timeline.
-    pub(crate) fn render_action_markers(&self, props: ActionMarkersProps) -> Html {
-        self.inner.lazy_functions.get().map(|rest| (rest.render_action_markers)(props)).unwrap_or_default()
-    }
-
-    /// Renders the requests, leaders and outages on a timeline.
-    pub(crate) fn render_timeline_outcomes(&self, props: OutcomesProps) -> Html {
-        self.inner.lazy_functions.get().map(|rest| (rest.render_timeline_outcomes)(props)).unwrap_or_default()
-    }
-
-    /// Renders the table that compares the run with its original, and the list of edits.
-    pub(crate) fn render_changes_table(&self, panel: &PanelProps) -> Html {
-        self.inner.lazy_functions.get().map(|rest| (rest.render_changes_table)(panel)).unwrap_or_default()
-    }
-
-    /// Renders the buttons below the status of a live run.
-    pub(crate) fn render_live_actions(&self, panel: &PanelProps) -> Html {
-        self.inner.lazy_functions.get().map(|rest| (rest.render_live_actions)(panel)).unwrap_or_default()
-    }
-
-    /// Renders the figure and the sliders below the weights of a live run.
-    pub(crate) fn render_live_conditions(&self, panel: &PanelProps) -> Html {
-        self.inner.lazy_functions.get().map(|rest| (rest.render_live_conditions)(panel)).unwrap_or_default()
-    }
-
-    /// Renders the outcome bar above the timeline, and the buttons that show it and the original run.
-    pub(crate) fn render_what_if(&self, props: OutcomeBarProps) -> Html {
-        self.inner.lazy_functions.get().map(|rest| (rest.render_what_if)(props)).unwrap_or_default()
-    }
-
     /// Renders the field in which a node's weight is typed.
     pub(crate) fn render_weight_input(&self, node: NodeId, weight: u32) -> Option<Html> {
         Some((self.inner.lazy_functions.get()?.render_weight_input)(self, node, weight))
@@ -436,14 +392,9 @@ impl Host {
         (self.inner.lazy_functions.get()?.render_deciding_setting)(panel)
     }
 
-    /// Renders the card of the current goal.
-    pub(crate) fn render_goal(&self, props: GoalProps) -> Html {
-        self.inner.lazy_functions.get().map(|rest| (rest.render_goal)(props)).unwrap_or_default()
-    }
-
-    /// Renders the user's earlier answer to the current question.
-    pub(crate) fn render_earlier_answer(&self, panel: &PanelProps) -> Html {
-        self.inner.lazy_functions.get().map(|rest| (rest.render_earlier_answer)(panel)).unwrap_or_default()
+    /// Renders something with the lazily loaded code, or nothing until that is there.
+    pub(crate) fn render_lazily(&self, render: impl FnOnce(&LazyFunctions) -> Html) -> Html {
+        self.inner.lazy_functions.get().map(render).unwrap_or_default()
     }
 
     /// Registers the entry points of the editing code, and applies the edits that were waiting for it.

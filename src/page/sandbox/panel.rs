@@ -76,7 +76,7 @@ pub(crate) fn LiveStatusPanel(props: &PanelProps) -> Html {
             if is_answer {
                 <div class="going"><button id="go-on" class="go" type="button" onclick={host.perform_on_click(Playback::Play.into())}>{ text!("Continue").get(lang) }</button></div>
             } else {
-                { host.render_live_actions(props) }
+                { host.render_lazily(|lazy| (lazy.render_live_actions)(props)) }
             }
         </section>
     }

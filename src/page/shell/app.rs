@@ -198,7 +198,8 @@ impl App {
             self.column = (self.render_version, inputs);
         }
         let event = self.host.read(|session| session.frame().event);
-        let follows_time = !matches!(self.tab, InspectorTab::Why | InspectorTab::Logs | InspectorTab::Trace);
+        let follows_time = self.is_editing_lesson
+            || !matches!(self.tab, InspectorTab::Why | InspectorTab::Logs | InspectorTab::Trace);
         if self.column.0 == self.render_version || event != self.side.1 || follows_time {
             self.side = (self.render_version, event);
         }

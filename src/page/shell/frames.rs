@@ -3,14 +3,14 @@
 //!
 //! In each frame, the loop runs the simulation for up to 8 ms and then draws the result. For JavaScript nodes, the
 //! budget rises to 30 ms while playback is paused. The timeline is rendered eight times per second, or twice if only
-//! the progress of a script's run changes, and the other panels only if their values have changed. The playground requests no frames while it is idle. Animations
-//! are drawn outside the virtual DOM.
+//! the progress of a script's run changes, and the other panels only if their values have changed. The playground
+//! requests no frames while it is idle. Animations are drawn outside the virtual DOM.
 
-use crate::host::Host;
+use crate::host::{ByAddress, Host};
 use crate::platform::dom;
 use gloo_render::{AnimationFrame, request_animation_frame};
 use quorate::model::Lang;
-use quorate::session::Session;
+use quorate::session::{Session, WhatChanged};
 use quorate::status::LiveStatus;
 use yew::Callback;
 
@@ -96,6 +96,7 @@ pub(super) struct ColumnInputs {
     narration: (usize, bool),
     /// How many faults, repairs, changes and manual actions lie behind the playhead.
     actions: usize,
+    comparison: Option<ByAddress<WhatChanged>>,
     is_computed: bool,
     is_playing_to_goal: bool,
 }
@@ -109,6 +110,7 @@ impl ColumnInputs {
             status: session.status().cloned(),
             narration: (session.narration_step_index(), is_past()),
             actions: crate::sandbox::action_times(session).filter(|own| *own <= at).count(),
+            comparison: session.what_changed().cloned().map(ByAddress),
             is_computed: session.is_live() || session.computing().is_none(),
             is_playing_to_goal: session.is_playing_to_goal(),
         })

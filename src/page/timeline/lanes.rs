@@ -276,7 +276,7 @@ fn render_lane_overlays(
                     }) }
                 </g>
                 if !scenario.manual_actions.is_empty() || !scenario.lies.is_empty() {
-                    { host.render_action_markers(ActionMarkersProps { panel: panel.clone(), lanes: *lanes, line: None }) }
+                    { host.render_lazily(|lazy| (lazy.render_action_markers)(ActionMarkersProps { panel: panel.clone(), lanes: *lanes, line: None })) }
                 }
             </svg>
             <div class="pic-chips">

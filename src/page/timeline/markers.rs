@@ -218,8 +218,8 @@ fn ActionMarker(props: &ActionMarkerProps) -> Html {
                 }
             };
             match event.key().as_str() {
-                "ArrowLeft" => step(-ARROW_KEY_STEP_US),
-                "ArrowRight" => step(ARROW_KEY_STEP_US),
+                "ArrowLeft" | "ArrowDown" => step(-ARROW_KEY_STEP_US),
+                "ArrowRight" | "ArrowUp" => step(ARROW_KEY_STEP_US),
                 "Delete" | "Backspace" => remove_focused_item(&host, ManualEdit::Remove(place)),
                 _ => return,
             }

@@ -179,8 +179,8 @@ pub(crate) fn Timeline(TimelineProps { panel, playback, details, is_figure }: &T
         <div class="stage-foot">
             if let Some(playback) = playback { <PlaybackControls ..playback.clone() /> }
             <div class="timeline-tools">{ tools }</div>
-            <section class="page-time" id="timeline" tabindex="-1" aria-label={crate::words::TIMELINE.get(lang)}>
-                <div class="what-if">if !is_figure { { host.render_what_if(OutcomeBarProps { panel: panel.clone(), timeline_layout: lanes }) } }</div>
+            <section class="page-time" aria-label={crate::words::TIMELINE.get(lang)}>
+                <div class="what-if">if !is_figure { { host.render_lazily(|lazy| (lazy.render_what_if)(OutcomeBarProps { panel: panel.clone(), timeline_layout: lanes })) } }</div>
                 <div class={classes!("glance", has_original.then_some("with-original"))} ref={field} {onpointerdown} {onpointermove} onpointerup={onpointerup.clone()} onpointercancel={onpointerup}>
                     // The draggable faults are not inside this element.
                     <div
@@ -197,8 +197,8 @@ pub(crate) fn Timeline(TimelineProps { panel, playback, details, is_figure }: &T
                     <div class="glance-head" ref={head}></div>
                     <svg width="100%" height="100%">
                         <g aria-hidden="true">{ render_shapes(ground) }</g>
-                        <g transform={format!("translate(0 {})", round(above))}>if outcomes > 0.0 { { host.render_timeline_outcomes(OutcomesProps { panel: panel.clone(), lanes, height: outcomes }) } }</g>
-                        if details.is_none() { { render_fault_rows(panel, lanes, (above + outcomes, height), *is_figure) } }
+                        <g transform={format!("translate(0 {})", round(above))}>if outcomes > 0.0 { { host.render_lazily(|lazy| (lazy.render_timeline_outcomes)(OutcomesProps { panel: panel.clone(), lanes, height: outcomes })) } }</g>
+                        if details.is_none() { { host.render_lazily(|lazy| (lazy.render_fault_rows)(panel, lanes, (above + outcomes, height), *is_figure)) } }
                     </svg>
                     { node_lanes }
                 </div>
@@ -208,7 +208,12 @@ pub(crate) fn Timeline(TimelineProps { panel, playback, details, is_figure }: &T
 }
 
 /// Renders the faults and the user's manual actions in rows between `top` and `bottom`.
-fn render_fault_rows(panel: &PanelProps, lanes: Lanes, (top, bottom): (f64, f64), is_figure: bool) -> Html {
+pub(crate) fn render_fault_rows(
+    panel: &PanelProps,
+    lanes: Lanes,
+    (top, bottom): (f64, f64),
+    is_figure: bool,
+) -> Html {
     let (host, lang) = (&panel.host, panel.lang);
     let (scenario, is_live, known, movable) = host.read(|session| {
         // In Present mode, questions are answered from the playhead on.
@@ -247,7 +252,7 @@ fn render_fault_rows(panel: &PanelProps, lanes: Lanes, (top, bottom): (f64, f64)
         <g>
             { render_shape(row_label(text!("Faults").get(lang), top + row / 2.0, &lanes)) }
             <g>{ for faults }</g>
-            if has_pins { { host.render_action_markers(ActionMarkersProps { panel: panel.clone(), lanes, line: Some(top + (lines + 0.5) * row) }) } }
+            if has_pins { { host.render_lazily(|lazy| (lazy.render_action_markers)(ActionMarkersProps { panel: panel.clone(), lanes, line: Some(top + (lines + 0.5) * row) })) } }
         </g>
     }
 }

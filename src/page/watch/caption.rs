@@ -16,6 +16,7 @@ use quorate::session::{
     GoalProgress, History, Lesson, NarrationView, Open, Playback, QuestionResponse, Session, WhatChanged,
 };
 use quorate::view::{self, Caption};
+use std::cell::RefCell;
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -25,9 +26,9 @@ const LONG_CAPTION_BYTES: usize = 120;
 const REPLAY_LEAD_IN: Span = Span::ms(15);
 
 #[derive(Clone, PartialEq, Properties)]
-pub(super) struct StoryStatusProps {
-    pub(super) panel: PanelProps,
-    pub(super) mode: PageMode,
+struct StoryStatusProps {
+    panel: PanelProps,
+    mode: PageMode,
 }
 
 /// A snapshot of the session state that one render needs.
@@ -112,8 +113,16 @@ fn cluster_result_text(session: &Session, lang: Lang) -> Option<String> {
     answer.filter(|_| session.frame().at >= quorate::survive::steady_state_time(run)).map(str::to_owned)
 }
 
+pub(crate) fn render_story_status(panel: &PanelProps, mode: PageMode) -> Html {
+    html! { <StoryStatus panel={panel.clone()} {mode} /> }
+}
+
+/// The label that the main button had at its last single click.
+#[derive(Default)]
+struct ClickedLabel(RefCell<String>);
+
 #[component]
-pub(super) fn StoryStatus(props: &StoryStatusProps) -> Html {
+fn StoryStatus(props: &StoryStatusProps) -> Html {
     let (host, lang) = (&props.panel.host, props.panel.lang);
     let snapshot = host.read(|session| WatchSnapshot::from_session(session, lang));
     // Load the next lesson only once, when this one is over.
@@ -234,7 +243,15 @@ fn render_caption(props: &StoryStatusProps, snapshot: &WatchSnapshot, next: Opti
     });
     let button = question.is_none().then(|| primary_action(props, snapshot, next));
     // The button stays the same element whatever its text, so that it keeps the focus.
-    let button = button.map(|(text, onclick)| {
+    let button = button.map(|(text, action)| {
+        let (clicked, label) = (host.shared_state::<ClickedLabel>(), text.clone());
+        // The second click of a double click counts only if the button still means the same.
+        let onclick = move |event: MouseEvent| {
+            if event.detail() < 2 || *clicked.0.borrow() == label {
+                clicked.0.replace(label.clone());
+                action.emit(event);
+            }
+        };
         let class = if snapshot.playing { "btn next" } else { "go" };
         html! { <button key="main" id="go-on" {class} type="button" {onclick}>{ text }</button> }
     });
@@ -255,7 +272,7 @@ fn render_caption(props: &StoryStatusProps, snapshot: &WatchSnapshot, next: Opti
                 <div role="status" aria-live="polite" aria-atomic="true">
                     <h2>{ tied(&words::with_non_breaking_spaces(&caption.text)) }</h2>
                     <p>{ tied(&caption.small) }</p>
-                    if is_own_question { { host.render_earlier_answer(&props.panel) } }
+                    if is_own_question { { super::previous_answer::render_earlier_answer(&props.panel) } }
                 </div>
                 { for answers }
             </div>
@@ -403,7 +420,11 @@ fn secondary_buttons(
     // The story does not describe an edited run, so offer a way back to it, unless that would discard the user's code.
     let has_same_code = host.read(|session| session.scenario().script() == session.opened().script());
     let back = (snapshot.has_left_story && has_same_code).then(|| {
-        html! { <button key="back" class="btn" type="button" onclick={host.perform_on_click(History::Revert.into())}>{ words::BACK_TO_LESSON.get(lang) }</button> }
+        let onclick = host.perform_on_click(History::Revert.into()).reform(|event| {
+            dom::focus("#go-on");
+            event
+        });
+        html! { <button key="back" class="btn" type="button" {onclick}>{ words::BACK_TO_LESSON.get(lang) }</button> }
     });
     let before = (snapshot.goal.is_none() && snapshot.cluster_failure_verdict.is_none() && headlined.is_none() && snapshot.narration.as_ref().is_some_and(|narration| narration.place > 0)).then(|| {
         html! { <button key="before" class="btn" type="button" onclick={host.perform_on_click(Playback::Tell(-1).into())}>{ words::WATCH_BACK.get(lang) }</button> }

@@ -16,10 +16,9 @@ use crate::sandbox;
 use crate::stage::ClusterDiagram;
 use crate::timeline::{TimeAxis, Timeline};
 use crate::words;
-pub(crate) use caption::{is_lesson_over, submit_answer};
+pub(crate) use caption::{is_lesson_over, render_story_status, submit_answer};
 pub(crate) use goal::{describe_editable_fields, render_goal_card};
 pub(crate) use presenter_overlay::PresenterOverlayView;
-pub(crate) use previous_answer::render_earlier_answer;
 use quorate::catalogue::PROTOCOLS;
 use quorate::model::Lang;
 use quorate::session::Session;
@@ -97,7 +96,7 @@ pub(crate) fn Stage(StageProps { panel, column, mode, on_mode, panels }: &StageP
     let main = use_scroll_reset(host, has_answer);
     let is_presented = mode == PageMode::Present || embed.is_some_and(|own| own.is_slide);
     let playback = embed.is_none_or(|own| own.controls != EmbedControls::None && !own.is_slide);
-    let may_reveal = playback && host.read(|session| session.may_change() && !session.is_asked());
+    let may_reveal = host.read(|session| session.may_change() && !session.is_asked());
     let diagrams = panels.diagrams.clone().unwrap_or_else(|| {
         let menus = Some(sandbox::render_cluster_pickers(host, lang).unwrap_or_default());
         html! { <ClusterDiagram key={mode.name()} host={host.clone()} version={panel.version} {lang} told=true {has_votes} {is_presented} {menus} /> }
@@ -115,11 +114,11 @@ pub(crate) fn Stage(StageProps { panel, column, mode, on_mode, panels }: &StageP
             <section class="page-stage" aria-label={words::STAGE.get(lang)}>{ diagrams }</section>
             if host.has_time_bar() { <div class="time-bar">{ panels.time_bar.clone() }</div> }
             <div class="column">
-                if is_live { <sandbox::LiveStatusPanel ..column.clone() /> } else { <caption::StoryStatus panel={column.clone()} {mode} /> }
+                if is_live { <sandbox::LiveStatusPanel ..column.clone() /> } else { { host.render_lazily(|lazy| (lazy.render_story_status)(column, mode)) } }
                 if shows_votes { <VotesPanel panel={panel.clone()} column={column.clone()} /> }
                 if may_reveal && !has_controls { { render_reveal_button(host, lang) } }
-                if has_goal { { host.render_goal(GoalProps { panel: column.clone(), on_mode: on_mode.clone() }) } }
-                if has_answer { { host.render_changes_table(column) } }
+                if has_goal { { host.render_lazily(|lazy| (lazy.render_goal)(GoalProps { panel: column.clone(), on_mode: on_mode.clone() })) } }
+                if has_answer { { host.render_lazily(|lazy| (lazy.render_changes_table)(column)) } }
                 { panels.column.clone() }
             </div>
             <Timeline panel={panel.clone()} playback={playback.then(|| column.clone())} details={panels.timeline.clone()} />

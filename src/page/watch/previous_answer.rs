@@ -9,7 +9,7 @@ use quorate::session::QuestionResponse;
 use std::hash::Hasher as _;
 use yew::prelude::*;
 
-pub(crate) fn render_earlier_answer(panel: &PanelProps) -> Html {
+pub(super) fn render_earlier_answer(panel: &PanelProps) -> Html {
     html! { <EarlierAnswer ..panel.clone() /> }
 }
 

@@ -40,7 +40,7 @@ super::words! {
     COL_MOST: "Most";
     COL_NINETY: "p90";
     COL_NO_ELECTION: "No election needed";
-    NO_ELECTION: "In {n} of {m} runs, the fault did not take away a working leader, so it needed no election. The times leave these runs out.";
+    NO_ELECTION: "In {n} of {m} runs, the leader kept working through the crash, so no election was needed. The times leave these runs out.";
     COL_THEIRS: "Simulated (published)";
     GRID: "Rows: {down}. Columns: {across}. Percentages show the share of runs with no problems.";
     GRID_TIME: "Rows: {down}. Columns: {across}. Each cell shows the median time.";

@@ -66,6 +66,7 @@ super::words! {
     CHANGE_NEEDS_BOTH: "The change needs a quorum of both the old and the new votes.";
     CLUSTER_RESTORED: "Your cluster from last time was restored. “Start again” removes its faults.";
     FAULTS_DROPPED: "This cluster starts without your faults. Undo brings them back.";
+    FAULTS_AND_SITES_DROPPED: "This cluster starts without your faults and sites. Undo brings them back.";
     SITES_DROPPED: "This cluster starts without your sites. Undo brings them back.";
     RUN_FULL: "This run has reached its size limit. Start again to keep playing.";
     TIME_BAR: "Where the time went";

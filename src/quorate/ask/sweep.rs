@@ -354,6 +354,7 @@ fn group_to_json(group: &SweepGroup, left_behind: u64, published: &[(SweepStatis
         "runs": group.runs,
         "asked": group.asked,
         "answered": group.answered,
+        "no_election": group.without_election,
         "median_ms": group.percentile(50),
         "mean_ms": group.mean(),
         "p90_ms": group.percentile(90),

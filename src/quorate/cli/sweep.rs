@@ -397,6 +397,8 @@ fn summary_rows(
     if is_timed {
         headers.extend(["median ms", "mean ms", "90% ms"].map(str::to_owned));
     }
+    let has_untimed = groups.iter().any(|group| group.without_election > 0);
+    headers.extend(has_untimed.then(|| "no election".to_owned()));
     headers.extend(means.iter().map(|figure| format!("mean {figure:?}").to_lowercase()));
     headers.extend(
         ranges
@@ -412,9 +414,11 @@ fn summary_rows(
         cells.extend(group.outcomes[..RunOutcome::Fine as usize].iter().map(u64::to_string));
         cells.push(format!("{} of {}", group.answered, group.asked));
         if is_timed {
-            let ms = |ms: Option<f64>| ms.map_or_else(|| "never".to_owned(), |ms| format!("{ms:.1}"));
+            let missing = if group.without_election == group.runs { "-" } else { "never" };
+            let ms = |ms: Option<f64>| ms.map_or_else(|| missing.to_owned(), |ms| format!("{ms:.1}"));
             cells.extend([group.percentile(50), group.mean(), group.percentile(90)].map(ms));
         }
+        cells.extend(has_untimed.then(|| group.without_election.to_string()));
         let ends = ranges
             .iter()
             .flat_map(|figure| group.metric_range(*figure).map_or([None; 2], |ends| ends.map(Some)));

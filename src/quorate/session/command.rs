@@ -176,10 +176,12 @@ pub enum Applied {
     },
     /// A live run was opened or rewound. The caller decides whether it plays.
     Restarted,
-    /// Like `Restarted`, but the new cluster does not have the old one's faults, or else its sites.
+    /// Like `Restarted`, but the new cluster does not have the old one's faults or sites.
     RestartedWithout {
-        /// Whether it is the faults that were dropped.
+        /// Whether faults were dropped.
         faults: bool,
+        /// Whether sites were dropped.
+        sites: bool,
     },
 }
 

@@ -12,6 +12,8 @@ pub struct SweepGroup {
     pub vary: Map<String, Value>,
     /// The number of runs.
     pub runs: u64,
+    /// The number of runs that are not timed, because their crash needed no election.
+    pub without_election: u64,
     /// The number of runs with each outcome, in the order of [`RunOutcome::ALL`].
     pub outcomes: [u64; RunOutcome::ALL.len()],
     /// The number of runs in which a claim (an assertion) failed, or `None` if no claims were checked.
@@ -40,28 +42,37 @@ pub struct SweepGroup {
 }
 
 impl SweepGroup {
+    /// The number of runs over which durations are counted.
+    const fn timed_runs(&self) -> u64 {
+        self.runs - self.without_election
+    }
+
     /// Returns a percentile of the measured durations in ms, or `None` if it falls among the runs without a
     /// measurement.
     #[must_use]
     pub fn percentile(&self, percent: u64) -> Option<f64> {
-        let index = (self.runs * percent).div_ceil(100).max(1) - 1;
+        let index = (self.timed_runs() * percent).div_ceil(100).max(1) - 1;
         self.ms.get(index as usize).copied()
     }
 
     /// Computes a statistic over these runs, or returns `None` if too many runs lack the measurement that it needs.
     #[must_use]
     pub fn measured(&self, measure: SweepStatistic) -> Option<f64> {
-        let share = |count: u64| (self.runs > 0).then(|| count as f64 / self.runs as f64);
+        let share = |count: u64, runs: u64| (runs > 0).then(|| count as f64 / runs as f64);
         let each = |count: u64| (!self.ms.is_empty()).then(|| count as f64 / self.ms.len() as f64);
         match measure {
             SweepStatistic::Shortest => self.ms.first().copied(),
             SweepStatistic::Mean => self.mean(),
-            SweepStatistic::Longest => self.ms.last().copied().filter(|_| self.ms.len() as u64 == self.runs),
-            SweepStatistic::Within(ppm) => quantile_at_ppm(&self.ms, self.runs, ppm),
+            SweepStatistic::Longest => {
+                self.ms.last().copied().filter(|_| self.ms.len() as u64 == self.timed_runs())
+            }
+            SweepStatistic::Within(ppm) => quantile_at_ppm(&self.ms, self.timed_runs(), ppm),
             SweepStatistic::Read(ppm) => quantile_at_ppm(&self.reads, self.runs, ppm),
             SweepStatistic::Write(ppm) => quantile_at_ppm(&self.writes, self.runs, ppm),
-            SweepStatistic::By(us) => share(self.ms.partition_point(|ms| *ms <= f64::from(us) / 1e3) as u64),
-            SweepStatistic::Fresh => share(self.fresh),
+            SweepStatistic::By(us) => {
+                share(self.ms.partition_point(|ms| *ms <= f64::from(us) / 1e3) as u64, self.timed_runs())
+            }
+            SweepStatistic::Fresh => share(self.fresh, self.runs),
             SweepStatistic::Messages => each(self.sent),
             SweepStatistic::Disk => each(self.written),
         }
@@ -73,15 +84,14 @@ impl SweepGroup {
     pub fn interval(&self, measure: SweepStatistic) -> Option<[f64; 2]> {
         let estimate = self.measured(measure).filter(|_| self.runs >= confidence::RUNS_MIN)?;
         let quantile =
-            |sorted, ppm| Some(confidence::quantile_interval(sorted, self.runs, f64::from(ppm) / 1e6));
+            |sorted, runs, ppm| Some(confidence::quantile_interval(sorted, runs, f64::from(ppm) / 1e6));
         match measure {
             SweepStatistic::Mean => Some(confidence::mean_interval(&self.ms, estimate)),
-            SweepStatistic::Within(ppm) => quantile(&self.ms, ppm),
-            SweepStatistic::Read(ppm) => quantile(&self.reads, ppm),
-            SweepStatistic::Write(ppm) => quantile(&self.writes, ppm),
-            SweepStatistic::By(_) | SweepStatistic::Fresh => {
-                Some(confidence::proportion_interval(estimate, self.runs))
-            }
+            SweepStatistic::Within(ppm) => quantile(&self.ms, self.timed_runs(), ppm),
+            SweepStatistic::Read(ppm) => quantile(&self.reads, self.runs, ppm),
+            SweepStatistic::Write(ppm) => quantile(&self.writes, self.runs, ppm),
+            SweepStatistic::By(_) => Some(confidence::proportion_interval(estimate, self.timed_runs())),
+            SweepStatistic::Fresh => Some(confidence::proportion_interval(estimate, self.runs)),
             SweepStatistic::Shortest
             | SweepStatistic::Longest
             | SweepStatistic::Messages
@@ -105,7 +115,7 @@ impl SweepGroup {
     /// Returns the mean measured duration in ms, or `None` if any run has no measurement.
     #[must_use]
     pub fn mean(&self) -> Option<f64> {
-        (self.runs > 0 && self.ms.len() as u64 == self.runs)
+        (!self.ms.is_empty() && self.ms.len() as u64 == self.timed_runs())
             .then(|| self.ms.iter().sum::<f64>() / self.ms.len() as f64)
     }
 }
@@ -140,7 +150,19 @@ pub(crate) struct GroupAccumulator(BTreeMap<String, SweepGroup>);
 impl GroupAccumulator {
     /// Adds a run to its group. Runs must be added in sweep order.
     pub(crate) fn add(&mut self, sample: Sample) {
-        let Sample { point, vary, outcome, broken, ms, sent, written, read_us, figures, .. } = sample;
+        let Sample {
+            point,
+            vary,
+            outcome,
+            broken,
+            ms,
+            sent,
+            written,
+            read_us,
+            needs_no_election,
+            figures,
+            ..
+        } = sample;
         let group = self.0.entry(group_key(&vary)).or_insert_with(|| SweepGroup {
             vary,
             first_run_index: point,
@@ -161,10 +183,14 @@ impl GroupAccumulator {
         }
         group.asked += u64::from(figures.asked);
         group.answered += u64::from(figures.answered);
-        group.ms.extend(ms);
         group.reads.extend(read_us.map(|us| us as f64 / 1e3));
         group.writes.extend(figures.median_us.map(|us| us as f64 / 1e3));
         group.fresh += u64::from(figures.stale == 0);
+        if needs_no_election {
+            group.without_election += 1;
+            return;
+        }
+        group.ms.extend(ms);
         group.sent += u64::from(sent.unwrap_or_default());
         group.written += u64::from(written.unwrap_or_default());
     }

@@ -38,7 +38,7 @@ use crate::scenario::{
     Claim, FoundInput, InputError, LocalizedText, Scenario, SweepSpec, from_json, to_json, words,
 };
 use crate::search::Shard;
-use crate::sim::{Progress, Record, RecordKind, SimulatedRun};
+use crate::sim::{FaultKind, Progress, Record, RecordKind, SimulatedRun};
 use crate::verdict::{RunSummary, RunVerdict};
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value};
@@ -58,14 +58,18 @@ pub struct TimedInterval {
 }
 
 impl TimedInterval {
-    /// Returns whether the interval lasts from a fault to a new leader, although no outage begins with that fault.
+    /// Returns whether the interval lasts from a crash to a new leader, although the old leader kept working.
     fn needs_no_election(&self, run: &dyn SimulatedRun, summary: &RunSummary) -> bool {
         let is_leader = |role: u8| run.spec().roles[usize::from(role)].is_stable_leader();
         let fault = self.from.filter(|from| matches!(from.what, EventPattern::Fault { .. }));
+        // Other faults can cost the leader its place later.
+        let is_survived = |at: Time| {
+            run.faults().iter().all(|own| own.from != at || matches!(own.kind, FaultKind::Crash { .. }))
+                && summary.leaders.iter().any(|own| own.from.0 < at && own.until.is_none_or(|end| end.0 > at))
+                && !summary.outages.iter().any(|outage| (outage.start_time()..outage.until).contains(&at))
+        };
         matches!(self.to.what, EventPattern::Role { role, .. } if is_leader(role))
-            && fault
-                .and_then(|fault| fault.true_from(run, 0))
-                .is_some_and(|(at, _)| summary.outages.iter().all(|outage| outage.start_time() != at))
+            && fault.and_then(|fault| fault.true_from(run, 0)).is_some_and(|(at, _)| is_survived(at))
     }
 
     /// Returns the times of the start and end events, or `None` if either does not occur.
@@ -102,8 +106,8 @@ pub struct Sample {
     pub written: Option<u32>,
     /// Median latency of answered reads, in µs.
     pub read_us: Option<u64>,
-    /// Whether the sweep times an election after a fault, but that fault did not take away a working leader.
-    #[serde(skip)]
+    /// Whether the sweep times an election after a crash that the leader survived. The statistics leave its time out.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub needs_no_election: bool,
     /// The run's metrics, which are the same as those in a protocol comparison.
     #[serde(flatten)]

@@ -42,7 +42,7 @@ pub struct SweepRow {
     pub times: Vec<(f64, u64)>,
     /// The number of runs that have a measured duration.
     pub timed: u64,
-    /// The number of runs that are not timed, because their fault needed no election.
+    /// The number of runs that are not timed, because their crash needed no election.
     pub without_election: u64,
     /// Results from a publication, each paired with the simulated result.
     pub published: Vec<ReproducedResult>,
@@ -156,7 +156,6 @@ impl SweepTask {
     ) -> Option<SweepRow> {
         let group = group_samples(samples.iter().cloned()).into_iter().next()?;
         let counted = samples.iter().filter(|sample| !sample.needs_no_election);
-        let without_election = (samples.len() - counted.clone().count()) as u64;
         let mut times: Vec<(f64, u64)> =
             counted.filter_map(|sample| Some((sample.ms?, sample.point))).collect();
         times.sort_by(|one, other| one.0.total_cmp(&other.0));
@@ -189,7 +188,7 @@ impl SweepTask {
             figures: SweepMetric::ALL.map(statistics).to_vec(),
             times: thinned.map(|(_, time)| *time).collect(),
             timed: timed as u64,
-            without_election,
+            without_election: group.without_election,
             published: published.into_iter().flatten().map(repeated).collect(),
         })
     }

@@ -28,7 +28,8 @@ pub(super) const PANEL_FUNCTIONS: Hosted = Hosted {
     caption_for_frame: quorate::view::caption,
     render_deciding_setting: render_deciding_settings,
     render_goal: render_goal_card,
-    render_earlier_answer: crate::watch::render_earlier_answer,
+    render_story_status: crate::watch::render_story_status,
+    render_fault_rows: crate::timeline::render_fault_rows,
     prepare_sequence_figure: super::sequence::prepare_figure,
 };
 
@@ -37,10 +38,14 @@ fn perform(host: &Host, session: &mut Session, command: Command) {
     if !keeps_outcome_bar(&command) {
         host.active_parameter().parameter.take();
     }
-    let is_reverted =
-        matches!(command, Command::History(History::Revert)) && session.interrupted_lesson().is_none();
-    if is_reverted || matches!(command, Command::Open(_)) {
+    let is_own_run = session.interrupted_lesson().is_none();
+    if matches!(command, Command::Open(_))
+        || is_own_run && matches!(command, Command::History(History::Revert))
+    {
         host.reset_disclosure();
+    } else if is_own_run && session.is_edited() && session.goal().is_none() {
+        // The controls must stay if this command happens to restore the original run.
+        host.disclosure().controls.set(true);
     }
     // The open lesson, if its author is recording the solution to a goal.
     let recorded = session.recording_goal_index().map(|_| Rc::clone(session.opened()));
@@ -64,9 +69,13 @@ fn perform(host: &Host, session: &mut Session, command: Command) {
             host.notify(localize(text, lang, &[("node", &host.node_name(node))]));
         }
         Ok(Applied::Restarted) => crate::shell::opening::play_if_live(session),
-        Ok(Applied::RestartedWithout { faults }) => {
+        Ok(Applied::RestartedWithout { faults, sites }) => {
             crate::shell::opening::play_if_live(session);
-            let text = if faults { words::FAULTS_DROPPED } else { words::SITES_DROPPED };
+            let text = match (faults, sites) {
+                (true, true) => words::FAULTS_AND_SITES_DROPPED,
+                (true, false) => words::FAULTS_DROPPED,
+                (false, _) => words::SITES_DROPPED,
+            };
             host.notify(text.get(lang));
         }
         Err(Rejected::Locked(_)) => host.show_error(describe_lock(session, lang)),

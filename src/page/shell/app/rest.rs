@@ -404,6 +404,15 @@ fn view(app: &App, ctx: &Context<App>) -> Html {
     let (host, is_embedded) = (&app.host, app.url_options.is_embedded);
     let top = if is_embedded { player::render_embed_bar(app) } else { app.view_header() };
     let has_details = app.mode == PageMode::Details && !is_embedded;
+    // Moves the focus past the setup without changing the fragment, as that describes the open scenario.
+    let skip = |event: MouseEvent| {
+        event.prevent_default();
+        dom::focus("#live-toggle");
+    };
+    let skip = has_details.then(
+        || html! { <a class="skip" href="#live-toggle" onclick={skip}>{ words::SKIP.get(host.lang()) }</a> },
+    );
+    let top = html! { <>{ skip }{ top }</> };
     if host.read(if has_details {
         Session::has_invalid_starting_state
     } else {
@@ -436,15 +445,7 @@ fn view(app: &App, ctx: &Context<App>) -> Html {
         panels.side = Some(view_side_panel(app, ctx, code));
         panels.timeline = Some(Callback::from(lanes::render_details));
     }
-    // Moves the focus past the setup without changing the fragment, as that describes the open scenario.
-    let skip = |event: MouseEvent| {
-        event.prevent_default();
-        dom::focus("#timeline");
-    };
-    let skip = has_details.then(
-        || html! { <a class="skip" href="#timeline" onclick={skip}>{ words::SKIP.get(host.lang()) }</a> },
-    );
-    app.view_page(ctx, html! { <>{ skip }{ top }</> }, app.view_stage(panels))
+    app.view_page(ctx, top, app.view_stage(panels))
 }
 
 /// Renders the panel that the Details view adds beside the diagram: the inspector or the lesson editor, which take turns

@@ -297,17 +297,22 @@ fn context_menu(
         hands.on_tap(None, focus.clone());
     });
     let (sides, by_key, turn) = (Vec::new(), from.is_some(), Callback::noop());
-    host.render_context_menu(&ContextMenuAnchor {
-        target: *about,
-        run_side: *side,
-        target_bounds: area,
-        diagram_size: *size,
-        node_bounds: Vec::new(),
-        partition_groups: sides,
-        is_narrated: *told,
-        opened_by_keyboard: by_key,
-        on_close: close,
-        on_switch_target: turn,
+    host.render_lazily(|lazy| {
+        (lazy.render_context_menu)(
+            host,
+            &ContextMenuAnchor {
+                target: *about,
+                run_side: *side,
+                target_bounds: area,
+                diagram_size: *size,
+                node_bounds: Vec::new(),
+                partition_groups: sides,
+                is_narrated: *told,
+                opened_by_keyboard: by_key,
+                on_close: close,
+                on_switch_target: turn,
+            },
+        )
     })
 }
 

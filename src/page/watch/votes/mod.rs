@@ -185,7 +185,7 @@ fn CountedVotes(CountedVotesProps { column: props, count, leader }: &CountedVote
             <div class="votes-bars" ref={field}>{ for bars.iter().map(VotesBarView::view) }</div>
             <div class="votes-setting">{ deciding.clone() }</div>
             if has_outlook && (has_head || !is_sandbox) { { known.1.view(host, lang) } }
-            if has_conditions { <div class="live-conditions">{ host.render_live_conditions(props) }</div> }
+            if has_conditions { <div class="live-conditions">{ host.render_lazily(|lazy| (lazy.render_live_conditions)(props)) }</div> }
         </section>
     }
 }

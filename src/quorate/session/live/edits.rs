@@ -59,7 +59,7 @@ impl Session {
         let has_lost_faults = !before.faults.is_empty() && self.scenario.faults.is_empty();
         let has_lost_sites = regions.is_none() && !before.sites.is_empty() && self.scenario.sites.is_empty();
         Ok(match !is_asked_for && (has_lost_faults || has_lost_sites) {
-            true => Applied::RestartedWithout { faults: has_lost_faults },
+            true => Applied::RestartedWithout { faults: has_lost_faults, sites: has_lost_sites },
             false => Applied::Restarted,
         })
     }

@@ -33,13 +33,13 @@ for (const mode of ["workbench", "watch", "present"]) {
 test("the focus returns to a side panel, which stays where it was scrolled to", { tag: "@full" }, async ({ page }) => {
   await open(page, LARGE);
   await unfoldWeights(page);
-  const [majorities, scroller] = [setup(page).getByRole("button", { name: "Majorities" }), page.locator(".setup")];
-  await majorities.focus();
+  const [control, scroller] = [setup(page).locator("summary").first(), page.locator(".column")];
+  await control.focus();
   await scroller.evaluate((element) => element.scrollTo(0, 400));
   await page.keyboard.press("?");
   await expect(page.locator("dialog:modal")).toBeVisible();
   await page.keyboard.press("Escape");
-  await expect(majorities).toBeFocused();
+  await expect(control).toBeFocused();
   expect(await scroller.evaluate((element) => element.scrollTop)).toBe(400);
 });
 

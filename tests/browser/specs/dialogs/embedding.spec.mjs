@@ -1,5 +1,5 @@
 import { expect, test } from "../../support/page.mjs";
-import { dialogOf, open, traceAfter, traceOf, votesOf, weigh } from "../../support/steps.mjs";
+import { dialogOf, open, openToChange, traceAfter, votesOf, weigh } from "../../support/steps.mjs";
 
 const dialog = (page) => page.getByRole("dialog", { name: "Embed" });
 const choose = (page, name) => dialog(page).getByRole("button", { name, exact: true }).click();
@@ -32,8 +32,7 @@ test("a figure varies the control that was last changed, wherever the focus went
 });
 
 test("in the Watch view, a figure varies the crash until another control is used", { tag: "@full" }, async ({ page }) => {
-  await page.goto("./#scenario=raft/in-both&open=watch");
-  const trace = await traceOf(page);
+  const trace = await openToChange(page);
   await dialogOf(page, "Embed");
   await choose(page, "Figure");
   await expect(slider(page)).toHaveValue(/^faults\[1\]\.from=/);

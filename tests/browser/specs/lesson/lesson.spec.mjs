@@ -2,7 +2,7 @@
 
 import { readFile } from "node:fs/promises";
 import { expect, test } from "../../support/page.mjs";
-import { addressWith, caption, expectTrace, faults, gallery, inspector, linkTo, node, open, seek, setup, stage, tab, timeOf, tool, traceAfter, traceOf, unfoldWeights, weigh } from "../../support/steps.mjs";
+import { addressWith, caption, expectTrace, faults, gallery, inspector, linkTo, node, open, seek, setup, stage, tab, timeOf, tool, traceAfter, traceOf, transport, unfoldWeights, weigh } from "../../support/steps.mjs";
 
 const lesson = (page) => page.getByRole("region", { name: "Lesson", exact: true });
 const steps = (page) => lesson(page).getByRole("region", { name: "Steps" }).getByRole("list").first().locator("> li");
@@ -163,13 +163,12 @@ test("a teacher writes a lesson beside the run, tries it and shares it", { tag: 
   await goal.getByRole("checkbox", { name: "the faults" }).check();
 
   // All of it can be taken back, and made again.
-  const undo = page.locator("header").getByRole("button", { name: "Undo" });
+  const undo = button(transport(page), "Undo");
   await undo.click();
   await undo.click();
   await expect(goal).toContainText("no working solution");
-  const redo = page.locator("header").getByRole("button", { name: "Redo" });
-  await redo.click();
-  await redo.click();
+  await tool(page, "Redo");
+  await tool(page, "Redo");
   await expect(goal).not.toContainText("no working solution");
 
   await lesson(page).getByRole("combobox", { name: "Next lesson" }).selectOption({ label: "Raft: The leader crashes mid-replication" });
@@ -305,7 +304,7 @@ test("who opens another scenario while recording finds their attempt again", { t
   await gallery(page, "Why writes survive crashes");
   await expect(recorder).toHaveCount(0);
   await expect(page.getByText("The solution you were recording has been kept.")).toBeVisible();
-  await page.locator("header").getByRole("button", { name: "Undo" }).click();
+  await button(transport(page), "Undo").click();
   await expectTrace(page, tried);
   await expect(recorder).toBeVisible();
   await recorder.getByRole("button", { name: "Cancel" }).click();
@@ -322,7 +321,7 @@ test("who opened a lesson can begin one of their own", { tag: "@full" }, async (
   await lesson(page).getByRole("button", { name: "Start from scratch" }).click();
   await expect(steps(page)).toHaveCount(0);
   await expect(field(page, "Title")).toHaveValue("");
-  await page.locator("header").getByRole("button", { name: "Undo" }).click();
+  await button(transport(page), "Undo").click();
   await expect(steps(page)).toHaveCount(before);
 });
 

@@ -40,6 +40,5 @@ test("under a pinned threshold a weight flips the verdict, which names two quoru
 
 test("where groups decide for themselves, a threshold says how much each needs", { tag: "@full" }, async ({ page }) => {
   await open(page, "./#scenario=replicated-commit/coordinator-crash");
-  await unfoldWeights(page);
-  await expect(page.locator(".threshold-row").first()).toContainText("≥ 2 of 3 each");
+  await expect(page.locator(".votes-mark").first()).toContainText("2 of 3");
 });

@@ -1,7 +1,7 @@
 // The screen shows only what is needed, and its controls stay where they are.
 
 import { expect, test } from "../../support/page.mjs";
-import { linkTo, middleOf, node, traceOf, votesOf } from "../../support/steps.mjs";
+import { button, changeThisRun, linkTo, middleOf, node, traceOf, votesOf } from "../../support/steps.mjs";
 
 const STORY = "./#scenario=raft/in-both";
 const SCREENS = {
@@ -19,10 +19,10 @@ for (const [screen, options] of Object.entries(SCREENS)) {
       const page = await visitor(options);
       await page.goto(address);
       await expect(requests(page)).toBeAttached();
-      if (options.isMobile && what === "story") await page.getByRole("button", { name: "Votes", exact: true }).tap();
+      if (what === "story") await changeThisRun(page);
       const plus = page.getByRole("button", { name: "Add a vote to S1" });
-      // On a phone, the sandbox's buttons are below the first screen.
-      if (options.isMobile && what === "sandbox") await plus.evaluate((button) => button.scrollIntoView({ block: "center" }));
+      // On a phone, the buttons are below the first screen.
+      if (options.isMobile) await plus.evaluate((button) => button.scrollIntoView({ block: "center" }));
       await expect(page.getByRole("button", { name: "Add a vote to S5" })).toBeInViewport();
       const [spot, before] = [await middleOf(plus), await boxes(page.locator(".votes-steps button"))];
       for (const votes of ["2", "3", "4"]) {
@@ -36,12 +36,15 @@ for (const [screen, options] of Object.entries(SCREENS)) {
   }
 }
 
-test("the outcome bar waits for a touch, and keeps votes apart from times", async ({ page }) => {
+test("the outcome bar opens on request, and keeps votes apart from times", async ({ page }) => {
   await page.goto(STORY);
   await expect(requests(page)).toBeVisible();
   await expect(outcomeBar(page)).toHaveCount(0);
   await expect(page.getByRole("img", { name: /^Cluster:/ })).toHaveAccessibleName("Cluster: 44–330 ms, S1 leads");
+  await changeThisRun(page);
   await page.getByRole("button", { name: "Add a vote to S1" }).click();
+  await expect(outcomeBar(page)).toHaveCount(0);
+  await button(page, "Try other values").click();
   const [heading, labels] = [outcomeBar(page).getByText(/^S1’s votes = /), outcomeBar(page).locator(".range text")];
   await expect(heading).toBeVisible();
   expect((await middleOf(heading))[1]).toBeLessThan((await middleOf(labels.first()))[1]);
@@ -55,16 +58,16 @@ test("an embed with all controls shows the outcome bar at once", async ({ page }
 
 test("there are no vote controls where weights make no difference", async ({ page }) => {
   await page.goto("./#scenario=two-phase-commit/both-or-neither");
+  await changeThisRun(page);
   await node(page, "Coordinator").click();
   await expect(page.getByRole("button", { name: "Crash", exact: true })).toBeVisible();
   await expect(page.getByRole("button", { name: /^Add a vote/ })).toHaveCount(0);
   await expect(page.getByRole("slider", { name: /’s votes$/ })).toHaveCount(0);
-  expect((await page.getByRole("region", { name: "Timeline" }).boundingBox()).width).toBe(page.viewportSize().width);
 });
 
 test("the labels of requests stay apart", async ({ page }) => {
   const faults = [{ crash: "S1", from: 900, until: 1300 }];
-  await page.goto(`./${linkTo({ version: 1, protocol: "raft", clients: [{ every: 250 }, { every: 270 }, { every: 290 }], faults })}&open=watch`);
+  await page.goto(`./${linkTo({ version: 1, protocol: "raft", clients: [{ every: 250 }, { every: 270 }, { every: 290 }], faults })}&open=watch&t=2000`);
   await expect(requests(page)).toBeVisible();
   const labels = (await boxes(requests(page).locator("text:not(:empty)"))).sort((one, other) => one.left - other.left);
   expect(labels.length).toBeGreaterThan(5);

@@ -35,8 +35,6 @@ test("the first stop leads past the panels to the timeline", async ({ quorate: p
   await page.keyboard.press("Tab");
   await expect(page.getByRole("link", { name: "Skip to the timeline" })).toBeFocused();
   await page.keyboard.press("Enter");
-  await expect(page.getByRole("region", { name: "Timeline" })).toBeFocused();
-  await page.keyboard.press("Tab");
   await expect(transport(page).getByRole("button").first()).toBeFocused();
 });
 

@@ -6,7 +6,7 @@ import { expect, test } from "../../support/page.mjs";
 import { addressWith, alert, button, drag, linkTo, middleOf, node, playhead, press, settled, timeOf } from "../../support/steps.mjs";
 
 const slider = (page, name) => page.getByRole("slider", { name, exact: true });
-const DESIGN = { version: 1, protocol: "raft", nodes: 5, sites: { Paris: ["S1", "S2"], Rome: ["S3", "S4"] }, latencies: { "Paris-Rome": 15 } };
+const DESIGN = { version: 1, protocol: "raft", nodes: 5, sites: { Paris: ["S1", "S2"], Rome: ["S3", "S4"] }, latencies: [{ between: ["Paris", "Rome"], delay: 15 }] };
 
 /** Opens a paused sandbox that has a leader. */
 async function visit(page, link = "#live=1") {

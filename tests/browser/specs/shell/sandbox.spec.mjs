@@ -149,19 +149,6 @@ test("weights let two nodes carry on against three", async ({ visitor }) => {
   await expectPlaying(page);
 });
 
-test("a node's menu changes the weight that is in force", async ({ visitor }) => {
-  const page = await visit(visitor);
-  await button(page, "Add a vote to S1").click();
-  await expect(votesOf(page, "S1")).toHaveAttribute("aria-valuenow", "2");
-  await node(page, "S1").press("Enter");
-  const menu = page.getByRole("dialog");
-  for (const votes of ["3", "4"]) {
-    await menu.getByRole("button", { name: "Add a vote to S1" }).click();
-    await expect(menu.locator(".pic-votes output")).toHaveText(votes);
-    await expect(votesOf(page, "S1")).toHaveAttribute("aria-valuenow", votes);
-  }
-});
-
 test("extra delay prevents any leader, and the panel says why", async ({ visitor }) => {
   const page = await visit(visitor);
   await slider(page, "Extra delay").press("End");

@@ -1,24 +1,15 @@
 import { expect, test } from "../../support/page.mjs";
 import { addFault, dialogOf, inspector, open, overflows, playhead, switchLanguage, votesOf } from "../../support/steps.mjs";
 
-for (const [locale, views, places] of [
-  ["en-GB", "Views", ["Setup", "Faults", "Logs", "Why", "Diagram"]],
-  ["zh-CN", "视图", ["设置", "故障", "日志", "原因", "示意图"]],
-]) {
+for (const locale of ["en-GB", "zh-CN"]) {
   for (const width of [320, 390]) {
     test(`nothing lies beyond the edge of a phone ${width} px wide (${locale})`, async ({ visitor }) => {
       const page = await visitor({ locale, viewport: { width, height: 760 } });
       await open(page, "./#scenario=raft/leader-crash&t=1300");
-      expect(await overflows(page), "as it opens").toEqual([]);
-      const bar = page.getByRole("navigation", { name: views });
-      for (const place of places) {
-        await bar.getByRole("button", { name: place }).click();
-        expect(await overflows(page), place).toEqual([]);
-        if (place !== places[2]) continue;
-        for (const tab of await inspector(page).getByRole("tab").all()) {
-          await tab.click();
-          expect(await overflows(page), await tab.innerText()).toEqual([]);
-        }
+      await expect(inspector(page).getByRole("tab")).toHaveCount(8);
+      for (const tab of await inspector(page).getByRole("tab").all()) {
+        await tab.click();
+        expect(await overflows(page), await tab.innerText()).toEqual([]);
       }
     });
   }
@@ -51,7 +42,7 @@ for (const width of [320, 800, 1024, 1440, 1920]) {
 test("the letters follow the window, and the side panels keep their focus and scroll position", { tag: "@full" }, async ({ page }) => {
   await open(page, "./#scenario=raft/leader-crash&t=1300");
   const [tab, weight] = [page.getByRole("tab", { name: "Logs" }), votesOf(page, "S1")];
-  await page.locator(".setup").evaluate((setup) => void (setup.scrollTop = 40));
+  await page.locator(".column").evaluate((setup) => void (setup.scrollTop = 40));
   await tab.focus();
   const resize = async (width, letters) => {
     await page.setViewportSize({ width, height: 700 });
@@ -61,7 +52,7 @@ test("the letters follow the window, and the side panels keep their focus and sc
     await resize(width, letters);
     await expect(weight).toBeVisible();
     await expect(tab).toBeFocused();
-    expect(await page.locator(".setup").evaluate((setup) => setup.scrollTop)).toBeGreaterThan(0);
+    expect(await page.locator(".column").evaluate((setup) => setup.scrollTop)).toBeGreaterThan(0);
   }
   await resize(390, "14px");
   await resize(1024, "13px");

@@ -1,7 +1,7 @@
 // The workbench shows its tools, and each of them starts with something useful.
 
 import { expect, test } from "../../support/page.mjs";
-import { ANALYSES, caption, dialogOf, expectTrace, inspector, linkTo, open, setup, timeOf, tool, traceAfter, transport } from "../../support/steps.mjs";
+import { ANALYSES, caption, dialogOf, expectTrace, inspector, linkTo, open, press, setup, timeOf, tool, traceAfter, transport } from "../../support/steps.mjs";
 
 const header = (page, name) => page.getByRole("banner").getByRole("button", { name, exact: true });
 const dialog = (page) => page.getByRole("dialog");
@@ -48,7 +48,7 @@ test("Find a counterexample opens a failure of unsafe quorums, paused at the vio
   await expect(page.getByRole("banner")).toContainText(/: violated(?! at)/);
   await expect(transport(page).getByRole("button", { name: "Pause", exact: true })).toHaveCount(0);
   expect(await timeOf(page)).toBeGreaterThan(0);
-  await header(page, "Undo").click();
+  await press(page, "Undo");
   await expectTrace(page, before);
 });
 

@@ -1,9 +1,8 @@
 import { expect, test } from "../../support/page.mjs";
-import { addFault, expectTrace, open, seek, traceAfter, traceOf, votesOf, weigh } from "../../support/steps.mjs";
+import { addFault, button, expectTrace, open, seek, tool, traceAfter, traceOf, votesOf, weigh } from "../../support/steps.mjs";
 
 test("every change is taken back and made again in order", { tag: "@smoke" }, async ({ quorate: page }) => {
   const undo = page.getByRole("button", { name: "Undo" });
-  const redo = page.getByRole("button", { name: "Redo" });
   const traces = [await traceOf(page)];
   await expect(undo).toBeDisabled();
   await weigh(page, "S3", 4);
@@ -18,10 +17,13 @@ test("every change is taken back and made again in order", { tag: "@smoke" }, as
   }
   await expect(undo).toBeDisabled();
   for (const trace of [traces[1], traces[2]]) {
-    await redo.click();
+    await tool(page, "Redo");
     await expectTrace(page, trace);
   }
-  await expect(redo).toBeHidden();
+  await button(page, "Tools").click();
+  await expect(button(page, "Keyboard shortcuts")).toBeVisible();
+  await expect(button(page, "Redo")).toBeHidden();
+  await page.keyboard.press("Escape");
   await page.keyboard.press("Control+z");
   await expectTrace(page, traces[1]);
   await page.keyboard.press("Control+Shift+z");

@@ -1,7 +1,7 @@
 // The sandbox, stories, goals and Present mode share one stage, and a story shows only what its step needs.
 
 import { expect, test } from "../../support/page.mjs";
-import { button, changeThisRun, drag, expectTrace, gallery, middleOf, node, playhead, settled, tool, traceAfter, traceOf, transport, votesOf } from "../../support/steps.mjs";
+import { addressWith, button, changeThisRun, drag, expectTrace, gallery, middleOf, node, openToChange, playhead, settled, tool, traceAfter, traceOf, transport, votesOf } from "../../support/steps.mjs";
 
 const LAPTOP = { viewport: { width: 1366, height: 660 }, reducedMotion: "reduce" };
 const phone = (height) => ({ viewport: { width: 390, height }, hasTouch: true, isMobile: true, reducedMotion: "reduce" });
@@ -14,8 +14,12 @@ const hint = (page) => page.locator(".pic-how:not(.round) span:visible");
 /** The position and size of each control that the views share, in whole pixels. */
 async function places(page) {
   const controls = { ...Object.fromEntries(SHARED.map((name) => [name, button(page, name)])), play: page.locator("#live-toggle"), speed: transport(page).getByRole("combobox"), playhead: playhead(page) };
-  const found = {};
-  for (const [name, control] of Object.entries(controls)) found[name] = Object.values(await control.boundingBox()).map(Math.round);
+  // The main button's width depends on its label.
+  const { x, y } = await page.locator("#go-on").boundingBox();
+  const found = { main: [x, y].map(Math.round) };
+  for (const [name, control] of Object.entries(controls)) {
+    if (await control.isVisible()) found[name] = Object.values(await control.boundingBox()).map(Math.round);
+  }
   return found;
 }
 
@@ -26,6 +30,10 @@ test("no control moves between the sandbox, a story, a goal and Present mode", a
   const first = await places(page);
   const expectSamePlaces = () => expect.poll(() => places(page)).toEqual(first);
   await gallery(page, "Why writes survive crashes");
+  await expect(caption(page)).toContainText("servers");
+  const story = await places(page);
+  expect(first).toMatchObject(story);
+  expect(Object.keys(first).filter((name) => !story[name])).toEqual(SHARED.slice(-2));
   await changeThisRun(page);
   await expectSamePlaces();
   await button(page, "Add a vote to S1").click();
@@ -77,6 +85,26 @@ test("a story has no controls, future faults or hints until the reader asks", as
   }
   await button(transport(page), "Undo").click();
   await expectTrace(page, before);
+});
+
+test("the controls stay when an edit from a link is taken back by hand", async ({ visitor }) => {
+  const page = await visitor(LAPTOP);
+  const before = await openToChange(page);
+  await button(page, "Add a vote to S1").click();
+  await addressWith(page, (document) => document.weights?.[0] === 2);
+  await page.reload();
+  await button(page, "Remove a vote from S1").click();
+  await expectTrace(page, before);
+  await expect(button(page, "Remove a vote from S1")).toBeFocused();
+});
+
+test("a double click on Play does not skip the first caption", async ({ visitor }) => {
+  const page = await visitor(LAPTOP);
+  await page.goto("./#scenario=raft/in-both");
+  await traceOf(page);
+  await page.locator("#go-on").dblclick({ delay: 80 });
+  await expect(page.locator("#go-on")).toHaveText("Next");
+  await expect(page.getByRole("img", { name: /^Step 1 of/ })).toBeVisible();
 });
 
 test("a goal shows the controls that it asks for, and one hint", async ({ visitor }) => {

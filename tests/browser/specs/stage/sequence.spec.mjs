@@ -3,7 +3,7 @@
 import { check } from "../../support/axe.mjs";
 import { installClock, runClockUntil } from "../../support/clock.mjs";
 import { expect, test } from "../../support/page.mjs";
-import { linkTo, middleOf, press, settled, timeOf, traceAfter, traceOf } from "../../support/steps.mjs";
+import { linkTo, middleOf, press, settled, timeOf, traceAfter, traceOf, transport } from "../../support/steps.mjs";
 
 const diagram = (page) => page.getByRole("group", { name: /^Sequence diagram/ });
 const thing = (page, name) => diagram(page).getByRole("button", { name });
@@ -148,12 +148,7 @@ for (const [direction, viewport, shortRun] of [
     test("playback stays scrolled to the present, but not after the reader has scrolled back", async ({ page }) => {
       await show(page, `${linkTo(BUSY)}&t=1000&open=workbench`);
       // The automatic speed would reach the end of this uneventful run within seconds.
-      // The slider's middle is a tenth of real time. A narrow page hides the slider, so it cannot be filled.
-      await page.locator(".pic-speed").evaluate((slider) => {
-        slider.value = "100";
-        slider.dispatchEvent(new Event("input", { bubbles: true }));
-      });
-      await expect(page.locator(".pic-ratio")).toHaveText("1 : 10");
+      await transport(page).getByRole("combobox").selectOption("1:10");
       await expect(page.locator(".sq-view.vertical")).toHaveCount(Number(isVertical));
       await press(page, "Play");
       for (let step = 0; step < 2; step++) {
