@@ -13,11 +13,11 @@ const RING = [0, 1, 2, 3, 4].map((place) => [
 ]);
 
 /** The servers' circles, if client, ring and logs fit along the axis `main` (0: in a row) of a picture of this size. */
-function circles(size, main, isTight, scale, isSqueezed) {
+function circles(size, main, isTight, scale, { isSqueezed, lacksLogs, isSmall }) {
   const [cross, room] = [1 - main, size[1 - main] - 2 * MARGIN];
   const font = Math.max((isTight ? 13.5 : 15) * scale, 11);
   const shrunk = (tight, wide, letters) => Math.max((isTight ? tight : wide) * scale, letters * font);
-  const [radius, slot, client] = [shrunk(25, 34, 2.1), shrunk(44, 50, 2.8), shrunk(96, 112, 6.6)];
+  const [radius, slot, client] = [shrunk(25, 34, isSmall ? 1.6 : 2.1), shrunk(44, 50, 2.8), shrunk(96, 112, 6.6)];
   const [above, below] = [20 * scale, 1.45 * font];
   const cell = [2 * radius + 30 * scale, 2 * radius + above + below];
   const span = [0, 0];
@@ -28,9 +28,9 @@ function circles(size, main, isTight, scale, isSqueezed) {
   const want = Math.max(span[cross] * [1.35, 1][main], least * 1.7) - span[main];
   // What stands before and after the ring, with the gap: its least length, and what it would like more.
   const before = main || isSqueezed ? [0, 0] : [client + 20 * scale, 110 - 20 * scale];
-  const after = main ? [6 * scale + 13.65 * font, 64 - 6 * scale] : [30 * scale + 3.7 * font + (isSqueezed ? 4 : 5) * slot, 90 - 30 * scale + 4 * slot];
+  const after = lacksLogs ? [0, 0] : main ? [6 * scale + 13.65 * font, 64 - 6 * scale] : [30 * scale + 3.7 * font + (isSqueezed ? 4 : 5) * slot, 90 - 30 * scale + 4 * slot];
   const spare = size[main] - 2 * MARGIN - before[0] - span[main] - cell[main] - after[0];
-  if (span[cross] < 0 || spare < 0 || (!main && size[1] < 12.95 * font)) return null;
+  if (span[cross] < 0 || spare < 0 || (!main && !lacksLogs && size[1] < 12.95 * font)) return null;
   const wanted = before[1] + want + after[1];
   const share = Math.min(spare / wanted, 1);
   span[main] += share * want;
@@ -40,21 +40,29 @@ function circles(size, main, isTight, scale, isSqueezed) {
   return RING.map(circle).join("");
 }
 
-function picture({ clientWidth, clientHeight }) {
-  const [width, height] = [clientWidth / UNIT, clientHeight / UNIT];
-  const letters = Math.max(Math.min(parseFloat(getComputedStyle(document.documentElement).fontSize) / 13, 2) / UNIT, 1);
+/** The largest picture with these details that fits the field, if any does. */
+function layout({ clientWidth, clientHeight }, detail) {
+  const unit = detail.isSmall ? 1 : UNIT;
+  const [width, height] = [clientWidth / unit, clientHeight / unit];
+  const letters = Math.max(Math.min(parseFloat(getComputedStyle(document.documentElement).fontSize) / 13, 2) / unit, 1);
   const isTight = width < 560 || height < 330 * letters;
   const downTo = (main, least, isSqueezed) => {
     for (let zoom = isSqueezed ? least : width < 560 && height < 330 ? 0.92 : letters; zoom >= least; zoom *= 0.96) {
       const size = [width, height].map((length) => length / Math.max(zoom, 1));
-      const nodes = circles(size, main, isTight, Math.min(zoom, 1), isSqueezed);
+      const nodes = circles(size, main, isTight, Math.min(zoom, 1), { ...detail, isSqueezed });
       if (nodes) return { zoom, svg: `<svg viewBox="0 0 ${size.join(" ")}">${nodes}</svg>` };
     }
     return null;
   };
   const main = Number(width < 560 && height > 0.7 * width);
   const usual = downTo(main, 0.56);
-  return (downTo(1 - main, usual ? usual.zoom * 1.3 : 0.56) ?? usual ?? downTo(0, 0.6, true))?.svg ?? "";
+  return (downTo(1 - main, usual ? usual.zoom * 1.3 : 0.56) ?? usual ?? downTo(0, 0.6, true))?.svg;
+}
+
+/** A low field gets smaller text before it loses the logs. */
+function picture(field) {
+  const isLow = field.clientHeight < 330 * UNIT;
+  return layout(field, {}) || (isLow && layout(field, { isSmall: true })) || layout(field, { lacksLogs: true }) || "";
 }
 
 /** What the browser keeps, where it may be asked. */

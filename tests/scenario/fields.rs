@@ -20,7 +20,7 @@ const SAID: [&str; 13] = [
     "next",
     "handout",
     "is_outdated",
-    "opens_live",
+    "live_playhead",
     "unfit",
 ];
 /// The members that change only what is shown.
@@ -37,7 +37,7 @@ fn members(scenario: &Scenario) -> Vec<(&'static str, String)> {
     all!(
         id title text weights names vocabulary twins lies sites latencies arbiters priorities leader cluster
         thresholds quorums as_written settings seed duration start network disk clocks logs state timers_by_hand clients
-        consecutive_values faults changes settings_changes manual_actions claims beside story captions sweep next handout is_outdated opens_live unfit recording
+        consecutive_values faults changes settings_changes manual_actions claims beside story captions sweep next handout is_outdated live_playhead unfit recording
     )
 }
 
@@ -101,7 +101,7 @@ fn samples() -> Vec<Sample> {
         ("beside", json!({"protocol": "raft", "fork": {"faults": stop}})),
         ("story", json!([{"say": "Look.", "poster": true}])),
         ("outdated", json!(true)),
-        ("live", json!(true)),
+        ("live", json!(400)),
         ("unfit", json!([{"claims": {"role": "leader", "node": "S9"}}])),
         ("captions", json!([{"values": ["1..2", 4], "label": "safe", "say": "", "claims": ["clean"]}])),
         ("sweep", json!({"seeds": 3})),

@@ -455,7 +455,7 @@ fn every_scenario_has_one_line_that_says_what_it_teaches() {
     for (id, _) in gallery() {
         for (lang, most) in [(Lang::En, 85), (Lang::Zh, 40)] {
             let length = quorate::scenario::gallery_summary(id, lang).map_or(0, |line| line.chars().count());
-            assert!((1..=most).contains(&length), "{id} in summaries.txt");
+            assert!((1..=most).contains(&length), "{id} in summaries.list");
         }
     }
 }

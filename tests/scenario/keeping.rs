@@ -34,7 +34,7 @@ fn documents() -> [Value; 3] {
     };
     [
         lesson(),
-        other(json!({"protocol": "kafka", "write_settings": {"b": {"acks": "1"}}})),
+        other(json!({"protocol": "kafka", "live": 400, "write_settings": {"b": {"acks": "1"}}})),
         other(json!({"protocol": "script", "script": "// Mine."})),
     ]
 }

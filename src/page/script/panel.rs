@@ -93,7 +93,7 @@ fn render_script_error(host: &Host, lang: Lang) -> Option<Html> {
             if line > 0 {
                 <button class="btn small" type="button" {onclick}>{ localize(words::LINE, lang, &[("n", &line.to_string())]) }</button>
             }
-            { host.apply_names(&why) }
+            { host.apply_names(&why.replace('`', "")) }
         </p>
     })
 }

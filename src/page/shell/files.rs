@@ -6,8 +6,7 @@ use crate::platform::files;
 use crate::words::{self, localize};
 use quorate::class::is_class_list;
 use quorate::history::recording::is_recording;
-use quorate::model::Time;
-use quorate::scenario::{DOCUMENT_MAX, InputError, Scenario, from_json_with_any_state, too_large};
+use quorate::scenario::{DOCUMENT_MAX, InputError, from_json_with_any_state, too_large};
 use quorate::session::Open;
 use quorate::survive::is_cluster;
 use quorate::task::is_history;
@@ -66,12 +65,9 @@ async fn open_file(host: &Host, file: &web_sys::File) -> Result<(), String> {
         class::open_class_list(host, name, decoded);
     } else if bytes <= DOCUMENT_MAX || bytes <= CLUSTER_FILE_MAX && is_cluster(head) {
         match from_json_with_any_state(text) {
-            Ok(saved) if saved.opens_live && !saved.has_script() => {
-                let at = saved.start;
-                host.perform(Open::Live(
-                    Box::new(Scenario { opens_live: false, start: Time(0), ..saved }),
-                    Some(at),
-                ));
+            Ok(mut saved) if saved.live_playhead.is_some() && !saved.has_script() => {
+                let at = saved.live_playhead.take();
+                host.perform(Open::Live(Box::new(saved), at));
             }
             Ok(scenario) => host.perform(Open::Scenario(Box::new(scenario), None)),
             Err(_) if is_cluster(text) => drop(crate::survive::import(host, text)),

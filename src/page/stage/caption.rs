@@ -61,7 +61,7 @@ impl CaptionState {
                 return false;
             }
         }
-        let scenario = session.scenario();
+        let scenario = lab.scenario();
         // The second diagram describes its protocol so that the scenario's text is not repeated.
         let beside = side == Side::Second && session.lab(Side::Second).is_some();
         let text = if beside { lab.run().spec().summary.get(lang) } else { scenario.text.get(lang) };

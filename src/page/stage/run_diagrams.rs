@@ -20,19 +20,19 @@ pub(crate) struct RunDiagramsProps {
     /// Whether the inspector shows the logs, or `None` outside the Details view.
     #[prop_or_default]
     pub(crate) has_logs_beside: Option<bool>,
+    /// The menus above a single diagram. An embedded diagram has none.
+    #[prop_or_default]
+    pub(crate) menus: Option<Html>,
 }
 
 #[component]
-pub(crate) fn RunDiagrams(RunDiagramsProps { panel: props, has_logs_beside }: &RunDiagramsProps) -> Html {
+pub(crate) fn RunDiagrams(RunDiagramsProps { panel: props, has_logs_beside, menus }: &RunDiagramsProps) -> Html {
     let PanelProps { host, version, lang } = props;
     let (version, lang) = (*version, *lang);
     let two = host.read(|session| session.lab(Side::Second).is_some());
     if !two {
-        // Only an embedded diagram is not on the stage, which has the votes and the menus.
-        let menus =
-            has_logs_beside.map(|_| crate::sandbox::render_cluster_pickers(host, lang).unwrap_or_default());
         let (has_votes, has_logs_beside) = (menus.is_some(), has_logs_beside.unwrap_or_default());
-        return html! { <div class="labs"><ClusterDiagram key="first" host={host.clone()} {version} {lang} {has_votes} {has_logs_beside} {menus} /></div> };
+        return html! { <div class="labs"><ClusterDiagram key="first" host={host.clone()} {version} {lang} {has_votes} {has_logs_beside} menus={menus.clone()} /></div> };
     }
     let lab = |side: Side, key: &'static str| {
         let (name, looked_at) = host.read(|session| (run_name(session, side, lang), session.focus() == side));

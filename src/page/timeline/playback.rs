@@ -59,10 +59,6 @@ pub(super) fn PlaybackControls(PanelProps { host, lang, .. }: &PanelProps) -> Ht
         _ => Playback::Step(1).into(),
     };
     let again = if is_live { Sandbox::StartAgain.into() } else { Playback::Seek(start).into() };
-    // An embed has no Tools menu. It loads the editor only if its scenario has a starting state.
-    let has_state = |session: &Session| {
-        session.opened().has_starting_state() && session.scenario().entry.starting_state_kind.is_some()
-    };
     // If the column has a story, the main button is the one below its caption.
     let is_main = !is_playing && (is_live || host.is_embedded() && !host.is_narrated());
     html! {
@@ -75,7 +71,6 @@ pub(super) fn PlaybackControls(PanelProps { host, lang, .. }: &PanelProps) -> Ht
             // An embedded story has this button in its toolbar.
             if is_live || !host.is_embedded() { <button class="btn" type="button" onclick={host.perform_on_click(again)}>{ START_AGAIN.get(lang) }</button> }
             <button class="btn icon-only" type="button" aria-label={UNDO.get(lang)} title={UNDO.get(lang)} aria-disabled={(!can_undo).then_some("true")} onclick={host.perform_on_click(History::Undo.into())}>{ icon(Icon::Undo) }</button>
-            if host.is_embedded() && is_live && host.read(has_state) { { crate::sandbox::render_state_button(host, lang) } }
         </div>
     }
 }

@@ -263,8 +263,11 @@ fn render_caption(props: &StoryStatusProps, snapshot: &WatchSnapshot, next: Opti
     let tied =
         |text: &str| host.read(|session| caption_links::render_linked_caption(text, session.focused(), lang));
     let broken = (caption.mood == view::CaptionKind::Broken).then_some("broken");
+    // The Details view describes the present below the diagram.
+    let is_narration = snapshot.goal.is_none() && headlined.is_none() && question.is_none();
+    let may_be_past = snapshot.playing || props.mode == PageMode::Details && is_narration;
     let past_words =
-        (snapshot.playing && snapshot.is_past_caption && !snapshot.is_replaying_goal).then_some("past");
+        (may_be_past && snapshot.is_past_caption && !snapshot.is_replaying_goal).then_some("past");
     let long = (caption.text.len() + caption.small.len() / 2 > LONG_CAPTION_BYTES).then_some("long");
     html! {
         <>
@@ -285,6 +288,10 @@ fn render_caption(props: &StoryStatusProps, snapshot: &WatchSnapshot, next: Opti
 fn current_caption(host: &Host, snapshot: &WatchSnapshot, lang: Lang) -> Caption {
     let mut caption =
         snapshot.narration.as_ref().map(|narration| narration.caption.clone()).unwrap_or_default();
+    // A script's defect quotes its names as the command does.
+    if host.read(|session| session.scenario().has_script() && session.scenario().story.is_empty()) {
+        [&mut caption.text, &mut caption.small].into_iter().for_each(|text| text.retain(|c| c != '`'));
+    }
     if let Some(trial) = snapshot.goal.as_ref().filter(|_| !snapshot.playing || snapshot.is_replaying_goal) {
         let (say, more) = (trial.say.0.get(lang), trial.say.1.get(lang));
         let why = host.read(|session| {

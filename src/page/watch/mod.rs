@@ -97,6 +97,10 @@ pub(crate) fn Stage(StageProps { panel, column, mode, on_mode, panels }: &StageP
     let is_presented = mode == PageMode::Present || embed.is_some_and(|own| own.is_slide);
     let playback = embed.is_none_or(|own| own.controls != EmbedControls::None && !own.is_slide);
     let may_reveal = host.read(|session| session.may_change() && !session.is_asked());
+    // An embed has no Tools menu. It loads the editor only if its scenario has a starting state.
+    let has_state = |session: &Session| {
+        session.opened().has_starting_state() && session.scenario().entry.starting_state_kind.is_some()
+    };
     let diagrams = panels.diagrams.clone().unwrap_or_else(|| {
         let menus = Some(sandbox::render_cluster_pickers(host, lang).unwrap_or_default());
         html! { <ClusterDiagram key={mode.name()} host={host.clone()} version={panel.version} {lang} told=true {has_votes} {is_presented} {menus} /> }
@@ -115,6 +119,7 @@ pub(crate) fn Stage(StageProps { panel, column, mode, on_mode, panels }: &StageP
             if host.has_time_bar() { <div class="time-bar">{ panels.time_bar.clone() }</div> }
             <div class="column">
                 if is_live { <sandbox::LiveStatusPanel ..column.clone() /> } else { { host.render_lazily(|lazy| (lazy.render_story_status)(column, mode)) } }
+                if embed.is_some() && playback && is_live && host.read(has_state) { { sandbox::render_state_button(host, lang) } }
                 if shows_votes { <VotesPanel panel={panel.clone()} column={column.clone()} /> }
                 if may_reveal && !has_controls { { render_reveal_button(host, lang) } }
                 if has_goal { { host.render_lazily(|lazy| (lazy.render_goal)(GoalProps { panel: column.clone(), on_mode: on_mode.clone() })) } }

@@ -26,7 +26,7 @@ pub fn gallery() -> &'static [(&'static str, Scenario)] {
 /// students' work is keyed by a scenario's text.
 #[must_use]
 pub fn gallery_summary(id: &str, lang: Lang) -> Option<&'static str> {
-    let mut lines = include_str!("summaries.txt").lines();
+    let mut lines = include_str!("summaries.list").lines();
     let (en, zh) = lines.find_map(|line| line.strip_prefix(id)?.strip_prefix(" | ")?.split_once(" | "))?;
     Some(if lang == Lang::Zh { zh } else { en })
 }

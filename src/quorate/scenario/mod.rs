@@ -214,8 +214,8 @@ pub struct Scenario {
     pub handout: Option<Handout>,
     /// Whether the run was changed after the story was written, and the author has not checked the story since.
     pub is_outdated: bool,
-    /// Whether the playground opens the file as a sandbox, whose run does not end.
-    pub opens_live: bool,
+    /// The playhead of a saved sandbox. The playground opens such a file as a run that does not end.
+    pub live_playhead: Option<Time>,
     /// The annotations that an edit has made invalid, apart from those in story steps.
     pub unfit: Vec<UnfitPart>,
     /// The run of a real cluster, which is played instead of a simulation. A scenario that has one cannot be
@@ -271,7 +271,7 @@ impl Scenario {
             next: String::new(),
             handout: None,
             is_outdated: false,
-            opens_live: false,
+            live_playhead: None,
             unfit: Vec::new(),
             recording: None,
         }

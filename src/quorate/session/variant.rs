@@ -70,7 +70,7 @@ impl Session {
         match self.active_goal.as_ref().filter(|task| !Rc::ptr_eq(&task.scenario, &self.scenario)) {
             Some(task) => with_outdated_annotations(scenario, &task.scenario),
             None if self.is_live() => {
-                Scenario { opens_live: true, start: self.playhead_target(), ..scenario }
+                Scenario { live_playhead: Some(self.playhead_target()), ..scenario }
             }
             None => scenario,
         }

@@ -13,6 +13,8 @@ export async function open(page, address = "./#scenario=raft/leader-crash") {
   if (await bench.isVisible()) {
     await bench.click();
     await expect(bench).toBeHidden();
+    // The button stays, and would take the space bar.
+    await page.evaluate(() => document.activeElement.blur());
   }
   return trace;
 }

@@ -441,7 +441,8 @@ fn view(app: &App, ctx: &Context<App>) -> Html {
         panels.column = Some(html! {
             <section class="panel page-setup" aria-label={words::SETUP.get(panel.lang)}><SetupPanel ..app.column_props() /></section>
         });
-        panels.diagrams = Some(html! { <RunDiagrams {panel} {has_logs_beside} /> });
+        let menus = Some(crate::sandbox::render_cluster_pickers(host, panel.lang).unwrap_or_default());
+        panels.diagrams = Some(html! { <RunDiagrams {panel} {has_logs_beside} {menus} /> });
         panels.side = Some(view_side_panel(app, ctx, code));
         panels.timeline = Some(Callback::from(lanes::render_details));
     }

@@ -155,8 +155,8 @@ document! {
     "story" [LAST ANNOTATION]: StoryForm => story;
     /// Whether the run was changed after the story was written. Each step is then shown with a note that says so.
     "outdated" [ANNOTATION]: BoolForm => is_outdated;
-    /// Whether the playground opens the file as a sandbox, whose run does not end.
-    "live" [ANNOTATION]: BoolForm => opens_live;
+    /// The playhead of a saved sandbox. The playground opens such a file as a run that does not end.
+    "live" [ANNOTATION]: TIME_FORM.optional() => live_playhead;
     /// The claims, captions, sweep or real cluster that an edit has made invalid, as they were written.
     "unfit" [RARE ANNOTATION]: UNFIT_FORM => unfit;
     /// Your own sentences, labels and claims for the values of a figure's control.

@@ -189,7 +189,7 @@ impl Scenario {
             next: String::new(),
             handout: None,
             is_outdated: false,
-            opens_live: false,
+            live_playhead: None,
             unfit: Vec::new(),
             ..self.clone()
         }

@@ -46,7 +46,7 @@ test("a sweep keeps its form, and counts the runs that needed no election apart"
   for (const tab of ["Check a history", "Parameter sweep"]) await button(dialog(page), tab).click();
   await expect(vary.locator("option:checked")).toHaveText("Election timeout");
   await expect(measure.locator("option:checked")).toHaveText("time until there is a new leader");
-  await expect(dialog(page)).toContainText(/In \d+ of 160 runs, the fault did not take away a working leader/);
+  await expect(dialog(page)).toContainText(/In \d+ of 160 runs, the leader kept working through the crash/);
   const medians = (await dialog(page).locator("tbody td:nth-last-child(2)").allTextContents()).map(parseFloat);
   expect(medians).toHaveLength(4);
   expect(medians.at(-1)).toBeGreaterThan(2 * medians[0]);

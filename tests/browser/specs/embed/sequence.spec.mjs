@@ -242,7 +242,7 @@ test("an embed with `since` opens with what follows, and first plays from the be
   expect(Math.min(...(await times.jsonValue()))).toBeGreaterThanOrEqual(60);
 });
 
-test('an embed has a clocks menu and a speed slider only with controls="full"', async ({ page, article }) => {
+test('an embed has a clocks menu and a speed menu only with controls="full"', async ({ page, article }) => {
   await article(sequence('load="now"', COMMIT) + sequence('load="now" controls="full"', COMMIT), { head });
   for (const [place, count] of [[0, 0], [1, 1]]) {
     const frame = frameOf(page, place);
@@ -250,6 +250,6 @@ test('an embed has a clocks menu and a speed slider only with controls="full"', 
     await expect(frame.locator(".sq-view")).toBeVisible();
     await expect(frame.getByRole("button", { name: "Play", exact: true })).toBeVisible();
     await expect(frame.getByRole("combobox", { name: "Logical clocks" })).toHaveCount(count);
-    await expect(frame.getByRole("slider", { name: "Speed" })).toHaveCount(count);
+    await expect(frame.getByRole("combobox", { name: "Speed" })).toHaveCount(count);
   }
 });

@@ -2,7 +2,7 @@
 
 import { readFile } from "node:fs/promises";
 import { expect, test } from "../../support/page.mjs";
-import { addressWith, caption, expectTrace, faults, gallery, inspector, linkTo, node, open, seek, setup, stage, tab, timeOf, tool, traceAfter, traceOf, transport, unfoldWeights, weigh } from "../../support/steps.mjs";
+import { addressWith, caption, changeThisRun, expectTrace, faults, gallery, inspector, linkTo, open, seek, setup, stage, tab, timeOf, tool, traceAfter, traceOf, transport, unfoldWeights, weigh } from "../../support/steps.mjs";
 
 const lesson = (page) => page.getByRole("region", { name: "Lesson", exact: true });
 const steps = (page) => lesson(page).getByRole("region", { name: "Steps" }).getByRole("list").first().locator("> li");
@@ -93,10 +93,8 @@ test("a saved lesson is opened, gets one more vote and is saved whole, with the 
   await traceOf(page);
   await openFile(mine);
   await expect(page.getByRole("heading", { name: "Five equal nodes." })).toBeVisible();
-  await node(page, "S5").click();
-  const menu = page.getByRole("dialog", { name: "S5" });
-  await menu.getByRole("button", { name: "Add a vote to S5" }).click();
-  await menu.getByRole("button", { name: "Close" }).click();
+  await changeThisRun(page);
+  await button(page, "Add a vote to S5").click();
   await expect(page.getByRole("button", { name: "Back to the lesson" })).toBeVisible();
   await expect(page.getByText("Five equal nodes.")).toHaveCount(0);
   const saved = await save();

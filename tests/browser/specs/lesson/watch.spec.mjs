@@ -1,6 +1,6 @@
 import { installClock } from "../../support/clock.mjs";
 import { expect, test } from "../../support/page.mjs";
-import { addressWith, node, overflows, playhead, traceOf } from "../../support/steps.mjs";
+import { addressWith, button, changeThisRun, overflows, playhead, traceOf } from "../../support/steps.mjs";
 
 const sentence = (page) => page.getByRole("heading", { level: 2 });
 const said = async (page) => (await sentence(page).innerText()).trim();
@@ -10,9 +10,9 @@ test("the first story shows five servers, one sentence and one thing to do", asy
   await traceOf(page);
   await expect(sentence(page)).toHaveText(/^Servers can crash, so five of them keep copies of the same log/);
   await expect(page.locator(".pic-field").getByRole("button"), "five servers and a client").toHaveCount(6);
-  await expect(page.getByRole("slider", { name: /’s votes$/ })).toHaveCount(5);
-  // The picture, the votes and the timeline are three things, whatever is in them.
-  await page.addStyleTag({ content: ".pic-field, .votes, .glance svg, .strip { display: none !important; }" });
+  await expect(page.getByRole("slider", { name: /’s votes$/ })).toHaveCount(0);
+  // The picture and the timeline, with the playback controls that every view has, are two things, whatever is in them.
+  await page.addStyleTag({ content: ".pic-field, .stage-foot { display: none !important; }" });
   const press = page.locator("button, a[href], [role=button], [role=slider], summary, input, select");
   const seen = await press.evaluateAll((all) => all.filter((one) => one.checkVisibility({ opacityProperty: true })).length);
   expect(seen, "things to press around the picture").toBeLessThanOrEqual(7);
@@ -89,10 +89,8 @@ test("a change is answered, and the lesson is one click away", { tag: "@smoke" }
   await page.keyboard.press("PageDown");
   await expect(sentence(page)).toHaveText(/requests votes/);
   const told = await said(page);
-  await node(page, "S2").click();
-  const box = page.getByRole("dialog", { name: "S2" });
-  await box.getByRole("button", { name: "Add a vote to S2" }).click();
-  await box.getByRole("button", { name: "Close" }).click();
+  await changeThisRun(page);
+  await button(page, "Add a vote to S2").click();
   await expect(sentence(page)).toHaveText(/^Quorums no longer overlap, so this configuration is unsafe/);
   await expect(page.getByText(/so a server that is missing committed entries can be elected leader\.$/)).toBeVisible();
   await page.getByRole("button", { name: "Back to the lesson" }).click();

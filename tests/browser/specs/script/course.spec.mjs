@@ -113,7 +113,8 @@ test("an exercise opens on a quiet screen, with the interface at hand and the de
   await page.goto("./#scenario=script/election");
   await expect(page.locator("html")).toHaveAttribute("data-open", "watch");
   await expect(editor(page)).toBeVisible();
-  expect(await page.locator("button, select, input, summary, [role=slider], [role=button]").filter({ visible: true }).count()).toBeLessThan(25);
+  // The playback controls, which every view has, count as one.
+  expect(await page.locator(":is(button, select, input, summary, [role=slider], [role=button]):not(.live-transport > * + *)").filter({ visible: true }).count()).toBeLessThan(25);
   await panel(page).getByText("Node API").click();
   await expect(panel(page).getByText("node.isQuorum(names)")).toBeVisible();
   await check(page, "the interface");

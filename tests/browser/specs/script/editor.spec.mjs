@@ -50,14 +50,19 @@ test("an error and an endless loop mark their line, until they are mended", asyn
 
 test("messages and steps show their line, and what a script says stays text", async ({ page }) => {
   await open(page, `./${LINK}`);
+  const show = (name) => button(page.locator(".code-switch"), name).click();
+  await show("Inspector");
   await node(page, "S1").click();
   await expect(inspector(page).locator(".variable").filter({ hasText: "mood" })).toContainText("calm");
   await page.keyboard.press("Escape");
   await page.getByRole("button", { name: /^Message from S1 to S2/ }).click();
   await expect(page.getByRole("dialog").getByRole("group", { name: "Message body" })).toContainText("<i>hello</i>");
+  await show("Code");
   await expect(page.locator(".cm-cause")).toContainText("node.send");
+  await show("Inspector");
   await tab(page, "Trace").click();
   await inspector(page).getByRole("button", { name: "<b>off</b> we go" }).first().click();
+  await show("Code");
   await expect(page.locator(".cm-cause")).toContainText("console.log");
 });
 

@@ -1,6 +1,6 @@
 import { readFile } from "node:fs/promises";
 import { expect, test } from "../../support/page.mjs";
-import { alert, expectTrace, faults, inspector, leaders, node, open, press, setup, stage, tab, timelineTool, traceAfter, traceOf, weigh } from "../../support/steps.mjs";
+import { alert, expectTrace, faults, inspector, leaders, node, open, press, setup, stage, tab, timelineTool, tool, traceAfter, traceOf, weigh } from "../../support/steps.mjs";
 
 const etcd = await readFile(new URL("../../../../examples/etcd/leader-killed.jsonl", import.meta.url), "utf8");
 
@@ -47,7 +47,7 @@ test("a dropped recording of etcd plays, cannot be changed, and keeps the work b
 
   await page.getByRole("button", { name: "Close the recording" }).click();
   await expectTrace(page, work);
-  await page.getByRole("button", { name: /^Redo/ }).click();
+  await tool(page, "Redo");
   await expectTrace(page, recorded);
   await page.reload();
   await expectTrace(page, work);

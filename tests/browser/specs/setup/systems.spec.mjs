@@ -11,7 +11,7 @@ test("a quorum system is chosen by what it costs, and the run uses it", async ({
   await expect(panel.getByRole("row", { name: /^Two sites, one witness 67 % [\d.]+ ms 1$/ })).toBeVisible();
   await panel.getByRole("button", { name: "Wheel", exact: true }).click();
   const wheel = await traceAfter(page, before);
-  await expect(panel).toContainText("A quorum is either S1 plus any other node");
+  await expect(page.locator(".votes")).toContainText("A quorum is either S1 plus any other node");
   await expect(panel).toContainText("Smallest quorum: S1 + S2, or one of 3 other sets.");
   const strategy = panel.getByRole("region", { name: "Best strategy" });
   await expect(strategy).toContainText("S1 57 %");

@@ -1,5 +1,5 @@
 import { expect, test } from "../../support/page.mjs";
-import { expectTrace, leaders, open, seek, setup, traceAfter, unfoldWeights, verdict, weigh } from "../../support/steps.mjs";
+import { expectTrace, leaders, open, seek, traceAfter, unfoldWeights, verdict, weigh } from "../../support/steps.mjs";
 
 test("a threshold flips the verdict and the run, and back", { tag: "@smoke" }, async ({ page }) => {
   const unsafe = await open(page, "./#scenario=raft/two-leaders");
@@ -10,7 +10,7 @@ test("a threshold flips the verdict and the run, and back", { tag: "@smoke" }, a
   await seek(page, 600);
   await expect(leaders(page)).toHaveCount(2);
 
-  const slider = setup(page).getByRole("slider", { name: "Quorum", exact: true });
+  const slider = page.getByRole("slider", { name: "Quorum", exact: true });
   await slider.press("ArrowRight");
   await expect(verdict(page)).toContainText(/Any two “elect.*” quorums overlap/);
   await expect(verdict(page)).not.toContainText("not overlap");
@@ -26,8 +26,7 @@ test("a threshold flips the verdict and the run, and back", { tag: "@smoke" }, a
 test("under a pinned threshold a weight flips the verdict, which names two quorums apart, and the run", async ({ quorate: page }) => {
   const usual = await page.locator("[data-trace]").getAttribute("data-trace");
   await unfoldWeights(page);
-  await setup(page).getByRole("spinbutton", { name: /^Elect.* quorum$/ }).fill("6");
-  await page.keyboard.press("Enter");
+  await page.getByRole("slider", { name: /^Elect/ }).press("ArrowRight");
   const before = await traceAfter(page, usual);
   await expect(verdict(page)).not.toContainText("not overlap");
   await weigh(page, "S5", 9);

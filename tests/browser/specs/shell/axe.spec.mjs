@@ -21,7 +21,7 @@ for (const look of [{ colorScheme: "light", locale: "en-GB" }, { colorScheme: "d
       await check(page, "a refusal", "[role=alert]");
       await page.getByRole("button", { name: either("Zoom in", "放大") }).click();
       await page.getByRole("slider", { name: either("Visible time range", "显示的时段") }).press("End");
-      await check(page, "a part of the timeline, without the playhead", "#timeline");
+      await check(page, "a part of the timeline, without the playhead", ".page-time");
     });
 
     test("a run that is told, from the first sentence to a goal", async ({ visitor }) => {

@@ -38,10 +38,10 @@ for (const [screen, options] of Object.entries(SCREENS)) {
 
 test("the outcome bar opens on request, and keeps votes apart from times", async ({ page }) => {
   await page.goto(STORY);
+  await changeThisRun(page);
   await expect(requests(page)).toBeVisible();
   await expect(outcomeBar(page)).toHaveCount(0);
   await expect(page.getByRole("img", { name: /^Cluster:/ })).toHaveAccessibleName("Cluster: 44–330 ms, S1 leads");
-  await changeThisRun(page);
   await page.getByRole("button", { name: "Add a vote to S1" }).click();
   await expect(outcomeBar(page)).toHaveCount(0);
   await button(page, "Try other values").click();

@@ -16,7 +16,7 @@ function look() {
 }
 
 for (const locale of ["en-GB", "zh-CN"]) {
-  for (const [width, height] of [[320, 568], [390, 844], [844, 390], [1280, 800], [1920, 1080]]) {
+  for (const [width, height] of [[320, 568], [390, 664], [390, 844], [844, 390], [1280, 800], [1920, 1080]]) {
     test(`the first picture is there before the wasm, and does not jump: ${locale}, ${width} × ${height}`, async ({ visitor }) => {
       const page = await visitor({ locale, viewport: { width, height } });
       let release;

@@ -1,5 +1,5 @@
 import { expect, test } from "../../support/page.mjs";
-import { alert, caption, dialogOf, open, press, switchLanguage, tab, traceOf } from "../../support/steps.mjs";
+import { alert, caption, dialogOf, open, switchLanguage, tab, timelineTool, traceOf } from "../../support/steps.mjs";
 
 /** English that stands in the page or is said by it, without names that are the same in every language. */
 function english(page) {
@@ -63,7 +63,7 @@ test("a Chinese browser sees no English: stage, setup and every tab", async ({ v
     await tab(page, name).click();
     expect(await english(page), name).toEqual([]);
   }
-  await press(page, "下一个重要事件");
+  await timelineTool(page, "下一个重要事件");
   expect(await english(page), "after a step").toEqual([]);
   await expect(alert(page)).toBeEmpty();
 });

@@ -53,7 +53,7 @@ test("a stored session that cannot be read is said once and forgotten", async ({
     await expect(page.getByRole("region", { name: "Diagram" })).toBeVisible();
   };
   await comeBack();
-  await expectRefusal(page, "Your last scenario could not be restored, so the default scenario was opened.", "`#s` must be");
+  await expectRefusal(page, "Your last scenario could not be restored, so the default scenario was opened.", "The link is cut off or damaged.");
   await comeBack();
   await expect(alert(page)).toBeEmpty();
 });

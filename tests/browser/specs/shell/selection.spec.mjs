@@ -19,7 +19,7 @@ test("sentences, the setup, logs and the trace can be selected, also across pane
   await unfoldWeights(page);
   expect(await dragged(page, ".verdict-heads li", ".verdict-notes")).toContain("quorums");
   expect(await dragged(page, ".verdict-heads li", ".why")).toContain("S4 appends S1's entries");
-  expect(await dragged(page, ".votes-outlook p", ".verdict-heads li")).toContain("Quorum weights");
+  expect(await dragged(page, ".votes-outlook p", ".verdict-heads li")).toContain("Voting power");
   expect(await dragged(page, "[data-node=S1]", ".why")).toBe("");
   await tab(page, "Logs").click();
   expect(await dragged(page, ".log tbody tr:nth-child(1) .cell:nth-child(8)", ".log tbody tr:nth-child(3) .cell:nth-child(8)")).toMatch(/S2.*\ba\b.*S3/s);

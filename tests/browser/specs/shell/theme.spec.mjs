@@ -14,7 +14,7 @@ function lightness(page, part = "body") {
 
 /** How light the painted lanes are: a canvas knows no style sheet. */
 function painted(page) {
-  return page.locator("#timeline canvas").evaluate((canvas) => {
+  return page.locator(".glance canvas").evaluate((canvas) => {
     const { width, height } = canvas;
     // Read from a copy: reading a canvas over and over makes the browser warn.
     const copy = new OffscreenCanvas(width, height).getContext("2d", { willReadFrequently: true });

@@ -1,6 +1,6 @@
 import { installClock, runClockUntil } from "../../support/clock.mjs";
 import { expect, test } from "../../support/page.mjs";
-import { caption, inspector, leaders, linkTo, open, stage } from "../../support/steps.mjs";
+import { caption, inspector, leaders, linkTo, open, press } from "../../support/steps.mjs";
 
 test("one press on Play, and a leader is elected and the page says why", async ({ page }) => {
   const text = "Five servers start as followers, with no leader.";
@@ -10,7 +10,7 @@ test("one press on Play, and a leader is elected and the page says why", async (
   const hint = caption(page);
   await expect(hint).toContainText("start as followers, with no leader");
 
-  await stage(page).getByRole("button", { name: "Play" }).click();
+  await press(page, "Play");
   await runClockUntil(page, async () => (await leaders(page).count()) > 0);
   await expect(leaders(page)).toHaveCount(1);
   await expect(hint).toContainText(/S\d/);

@@ -1,12 +1,11 @@
 import { check } from "../../support/axe.mjs";
 import { expect, test } from "../../support/page.mjs";
-import { linkTo, node, traceAfter, traceOf } from "../../support/steps.mjs";
+import { linkTo, node, openToChange, traceAfter, traceOf } from "../../support/steps.mjs";
 
 const settings = (page) => page.getByRole("region", { name: "Settings" });
 
 test("the deciding settings stand where the votes do, and say whether a write can be lost", async ({ page }) => {
-  await page.goto("./#scenario=postgresql-patroni/fence");
-  const first = await traceOf(page);
+  const first = await openToChange(page, "./#scenario=postgresql-patroni/fence");
   await expect(settings(page).getByRole("status")).toHaveText("An acknowledged write can be lost: commits do not wait for a standby.");
   await expect(page.getByRole("slider", { name: /’s votes$/ })).toHaveCount(0);
   await settings(page).getByRole("combobox", { name: "synchronous_mode" }).selectOption({ label: "on" });

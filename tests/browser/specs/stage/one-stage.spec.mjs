@@ -30,7 +30,7 @@ test("no control moves between the sandbox, a story, a goal and Present mode", a
   const first = await places(page);
   const expectSamePlaces = () => expect.poll(() => places(page)).toEqual(first);
   await gallery(page, "Why writes survive crashes");
-  await expect(caption(page)).toContainText("servers");
+  await expect(caption(page)).toContainText("Servers can crash");
   const story = await places(page);
   expect(first).toMatchObject(story);
   expect(Object.keys(first).filter((name) => !story[name])).toEqual(SHARED.slice(-2));
@@ -182,8 +182,12 @@ test("no scroll on a phone changes the cluster", { tag: "@chromium" }, async ({ 
       await start.evaluate((own) => own.scrollIntoView({ block: "center" }));
       const [[x, y], top] = [await middleOf(start), await page.locator("main").evaluate((main) => main.scrollTop)];
       const direction = top > 100 ? 1 : -1;
-      await session.send("Input.synthesizeScrollGesture", { x, y, xDistance: 25, yDistance: direction * 150, gestureSourceType: "touch" });
-      expect(await page.locator("main").evaluate((main) => main.scrollTop), part).not.toBe(top);
+      for (let step = 0; step <= 10; step++) {
+        await session.send("Input.dispatchTouchEvent", { type: step ? "touchMove" : "touchStart", touchPoints: [{ x: x + 2 * step, y: y + direction * 12 * step }] });
+      }
+      await expect.poll(() => page.locator("main").evaluate((main) => main.scrollTop), part).not.toBe(top);
+      await session.send("Input.dispatchTouchEvent", { type: "touchEnd", touchPoints: [] });
+      await settled(page);
       await expect(button(page, "Undo"), part).toHaveAttribute("aria-disabled", "true");
     }
   }

@@ -3,7 +3,7 @@
 import { check } from "../../support/axe.mjs";
 import { installClock, runClockUntil } from "../../support/clock.mjs";
 import { expect, test } from "../../support/page.mjs";
-import { linkTo, middleOf, press, settled, timeOf, traceAfter, traceOf, transport } from "../../support/steps.mjs";
+import { changeThisRun, linkTo, middleOf, press, settled, timeOf, traceAfter, traceOf, transport } from "../../support/steps.mjs";
 
 const diagram = (page) => page.getByRole("group", { name: /^Sequence diagram/ });
 const thing = (page, name) => diagram(page).getByRole("button", { name });
@@ -40,6 +40,7 @@ test("a round fills the votes bar, an answer gives its rule, and a past message 
   await expect(rounds(page).filter({ hasText: "Append no-op, term 2" })).toContainText("Still open");
   await check(page, "the Sequence view");
 
+  await changeThisRun(page);
   await thing(page, /^Append c/).click();
   await expect(page.locator(".votes-bar .yes")).toHaveText(["S1", "S2", "S3"]);
   await thing(page, /^Election, term 2/).press("Enter");

@@ -83,11 +83,14 @@ test("a typed address gets into no link, and names the same host again", async (
   await addressWith(page, (run) => run.cluster?.nodes[1].host === "host-1" && !JSON.stringify(run).includes("10.20"));
 });
 
-test("in any scenario, a site is made by dragging, named, and crashed as a whole", async ({ page }) => {
+test("in any scenario, a site is made in a node's menu, renamed, and crashed as a whole", async ({ page }) => {
   await page.goto(`./${linkTo({ version: 1, protocol: "raft", nodes: 3, duration: 1500 })}&t=600&open=workbench`);
   const before = await traceOf(page);
-  await drag(page, await middleOf(node(page, "S1")), await middleOf(node(page, "S2")));
-  await site(page, "Site 1").press("Enter");
+  await node(page, "S1").click();
+  await page.getByRole("dialog").getByText("More", { exact: true }).click();
+  await page.getByRole("dialog").getByLabel("Site").fill("west");
+  await page.keyboard.press("Enter");
+  await site(page, "west").press("Enter");
   await page.getByRole("dialog").getByLabel("Name").fill("east");
   await page.getByRole("dialog").getByLabel("Name").press("Enter");
   await expect(site(page, "east")).toBeVisible();

@@ -24,7 +24,7 @@ test("dragging a crash changes the outcome while it is dragged, and is undone as
   const after = await traceAfter(page, during);
   await page.mouse.up();
   await expect(faults(page)).toHaveAttribute("aria-valuetext", /^Crash of S1 from 2\d\d to [78]\d\d ms$/);
-  await expect(node(page, "S1")).toHaveAccessibleName(/^S1, 3 votes, crashed/);
+  await expect(node(page, "S1")).toHaveAccessibleName(/^S1, (?=.*3 votes).*crashed/);
   await expect(leaders(page)).toHaveCount(1);
 
   // A pointer that is up drags no more.

@@ -123,14 +123,15 @@ test("thousands of requests are a few elements", { tag: "@full" }, async ({ page
 test("a vertical swipe over an embedded story scrolls the page around it", async ({ visitor, baseURL }) => {
   const page = await visitor(phone(844));
   const body = `<!DOCTYPE html><meta name="viewport" content="width=device-width"><body style="margin: 0; height: 4000px">
-    <iframe width="380" height="800" src="./?embed&controls=full#scenario=raft/in-both&open=watch"></iframe>`;
+    <iframe width="380" height="800" src="./?embed#scenario=raft/in-both&open=watch"></iframe>`;
   await page.route("**/article", (route) => route.fulfill({ contentType: "text/html", body }));
   await page.goto(`${baseURL}article`);
   const [frame, browser] = [page.frameLocator("iframe"), await page.context().newCDPSession(page)];
   const trace = await traceOf(frame);
+  await changeThisRun(frame);
   for (const part of [".pic-field", ".glance", ".crash .fault-hold"]) {
-    await page.evaluate(() => scrollTo(0, 0));
     await frame.locator(part).scrollIntoViewIfNeeded();
+    await page.evaluate(() => scrollTo(0, 0));
     const [x, y] = await middleOf(frame.locator(part));
     for (let step = 0; step <= 10; step++) {
       await browser.send("Input.dispatchTouchEvent", { type: step ? "touchMove" : "touchStart", touchPoints: [{ x, y: y - 12 * step }] });
