@@ -1,9 +1,13 @@
 //! A slider for a single value.
 
-use super::{GestureIdTracker, KEY_REPEAT_WINDOW_MS, SliderScale, arrow_key_increases, input_value};
+use super::{GestureIdTracker, KEY_REPEAT_WINDOW_MS, SliderScale, arrow_key_increases};
 use crate::host::Host;
 use crate::platform::dom;
+use web_sys::HtmlInputElement;
 use yew::prelude::*;
+
+/// How far a finger moves sideways before it drags the slider.
+const DRAG_START_PX: i32 = 6;
 
 #[derive(Clone, PartialEq, Properties)]
 pub(crate) struct SliderProps {
@@ -36,13 +40,44 @@ pub(crate) fn Slider(props: &SliderProps) -> Html {
     // The result and time of the last key press, because keys can repeat faster than the panel renders.
     let typed = use_mut_ref(|| (0, f64::MIN));
     let (least, most) = props.scale.position_bounds();
-    let oninput = {
-        let (gestures, scale, on_change) = (gestures.clone(), props.scale, props.on_change.clone());
-        Callback::from(move |event: InputEvent| {
-            if let Ok(position) = input_value(&event).parse() {
+    // A browser moves the thumb as soon as a finger lands, although it may be about to scroll. So a touch counts only
+    // once it has moved sideways or is lifted. This is where it landed, until then.
+    let undecided_touch = use_mut_ref(|| None::<(i32, i32)>);
+    let commit = {
+        let (gestures, scale, on_change, node) =
+            (gestures.clone(), props.scale, props.on_change.clone(), node.clone());
+        Callback::from(move |()| {
+            if let Some(position) =
+                node.cast::<HtmlInputElement>().and_then(|input| input.value().parse().ok())
+            {
                 on_change.emit((scale.value_at(position), gestures.current_id()));
             }
         })
+    };
+    let oninput = {
+        let (touch, commit) = (undecided_touch.clone(), commit.clone());
+        move |_| {
+            if touch.borrow().is_none() {
+                commit.emit(());
+            }
+        }
+    };
+    let onpointermove = {
+        let touch = undecided_touch.clone();
+        move |event: PointerEvent| {
+            touch.borrow_mut().take_if(|(x, y)| {
+                (event.client_x() - *x).abs() > (event.client_y() - *y).abs().max(DRAG_START_PX)
+            });
+        }
+    };
+    let position = props.scale.position_of(props.value).to_string();
+    let onpointercancel = {
+        let (touch, node, position) = (undecided_touch.clone(), node.clone(), position.clone());
+        move |_| {
+            if let Some(input) = node.cast::<HtmlInputElement>().filter(|_| touch.take().is_some()) {
+                input.set_value(&position);
+            }
+        }
     };
     let onkeydown = {
         let (gestures, scale, on_change) = (gestures.clone(), props.scale, props.on_change.clone());
@@ -58,10 +93,18 @@ pub(crate) fn Slider(props: &SliderProps) -> Html {
         })
     };
     let onpointerdown = {
-        let gestures = gestures.clone();
-        Callback::from(move |_: PointerEvent| gestures.on_pointer_down())
+        let (gestures, touch) = (gestures.clone(), undecided_touch.clone());
+        move |event: PointerEvent| {
+            touch.replace((event.pointer_type() == "touch").then(|| (event.client_x(), event.client_y())));
+            gestures.on_pointer_down();
+        }
     };
-    let onpointerup = Callback::from(move |_: PointerEvent| gestures.on_pointer_up());
+    let onpointerup = move |_| {
+        if undecided_touch.take().is_some() {
+            commit.emit(());
+        }
+        gestures.on_pointer_up();
+    };
     html! {
         <input
             ref={node}
@@ -72,13 +115,15 @@ pub(crate) fn Slider(props: &SliderProps) -> Html {
             min={least.to_string()}
             max={most.to_string()}
             step="1"
-            value={props.scale.position_of(props.value).to_string()}
+            value={position}
             aria-label={props.label.clone()}
             aria-valuetext={props.text.clone()}
             disabled={props.disabled}
             {oninput}
             {onkeydown}
             {onpointerdown}
+            {onpointermove}
+            {onpointercancel}
             {onpointerup}
         />
     }

@@ -70,8 +70,10 @@ pub(crate) fn render_menu(host: &Host, place: &ContextMenuAnchor) -> Html {
         folded(words::MORE, html! { <><div class="pic-popover-list">{ for rare }</div>{ for own }</> })
     });
     let details = host.read(|session| render_details(host, session, place, lang));
+    // A clicker has Enter, but no Tab.
+    let takes_focus = place.opened_by_keyboard || host.read(Session::is_presented);
     html! {
-        <Popover place={place.clone()} {title} {lang}>
+        <Popover place={place.clone()} {title} {lang} {takes_focus}>
             <small>{ host.apply_names(&subtitle) }</small>
             { details.clone().filter(|_| node.is_none()) }
             <div class="pic-popover-list">{ for buttons(false) }</div>
@@ -312,6 +314,7 @@ struct PopoverProps {
     place: ContextMenuAnchor,
     title: String,
     lang: Lang,
+    takes_focus: bool,
     children: Html,
 }
 
@@ -349,7 +352,7 @@ fn menu_position(place: &ContextMenuAnchor, (wide, high): (f64, f64)) -> (f64, f
 
 #[component]
 fn Popover(props: &PopoverProps) -> Html {
-    let PopoverProps { place, title, lang, children } = props;
+    let PopoverProps { place, title, lang, takes_focus, children } = props;
     let node = use_node_ref();
     let reposition = {
         let (node, place) = (node.clone(), place.clone());
@@ -364,8 +367,8 @@ fn Popover(props: &PopoverProps) -> Html {
     use_effect(reposition.clone());
     {
         let node = node.clone();
-        use_effect_with((place.opened_by_keyboard, place.target), move |(by_key, _)| {
-            let first = node.cast::<Element>().filter(|_| *by_key).and_then(|node| {
+        use_effect_with((*takes_focus, place.target), move |(takes_focus, _)| {
+            let first = node.cast::<Element>().filter(|_| *takes_focus).and_then(|node| {
                 [":scope > .pic-popover-list button", ".pic-shut"]
                     .iter()
                     .find_map(|button| node.query_selector(button).ok()?)

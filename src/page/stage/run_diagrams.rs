@@ -26,7 +26,9 @@ pub(crate) struct RunDiagramsProps {
 }
 
 #[component]
-pub(crate) fn RunDiagrams(RunDiagramsProps { panel: props, has_logs_beside, menus }: &RunDiagramsProps) -> Html {
+pub(crate) fn RunDiagrams(
+    RunDiagramsProps { panel: props, has_logs_beside, menus }: &RunDiagramsProps,
+) -> Html {
     let PanelProps { host, version, lang } = props;
     let (version, lang) = (*version, *lang);
     let two = host.read(|session| session.lab(Side::Second).is_some());

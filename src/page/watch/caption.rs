@@ -21,7 +21,7 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 /// Captions longer than this, counting half of their small print, use a smaller font. In UTF-8, Chinese is about as wide per byte as English.
-const LONG_CAPTION_BYTES: usize = 120;
+const LONG_CAPTION_BYTES: usize = 100;
 /// The replay of an edited run starts this long before the first fault that the user added or moved.
 const REPLAY_LEAD_IN: Span = Span::ms(15);
 

@@ -69,9 +69,7 @@ impl Session {
         let scenario = Scenario::clone(self.scenario());
         match self.active_goal.as_ref().filter(|task| !Rc::ptr_eq(&task.scenario, &self.scenario)) {
             Some(task) => with_outdated_annotations(scenario, &task.scenario),
-            None if self.is_live() => {
-                Scenario { live_playhead: Some(self.playhead_target()), ..scenario }
-            }
+            None if self.is_live() => Scenario { live_playhead: Some(self.playhead_target()), ..scenario },
             None => scenario,
         }
     }

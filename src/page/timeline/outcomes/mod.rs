@@ -85,7 +85,9 @@ fn OutcomeRows(OutcomesProps { panel, lanes, height }: &OutcomesProps) -> Html {
             session.status().is_some(),
             ByAddress(Rc::clone(session.focused().scenario())),
         );
-        (key, original, session.next_question_time().filter(|at| *at < host.revealed_until(session)))
+        // A run that is shown up to the playhead must not say either which write is lost later.
+        let until = host.revealed_until(session);
+        (key, original, session.next_question_time().map(|at| at.min(until)))
     });
     let rows = use_memo((key, original.as_ref().map(Arc::as_ptr), question, lanes, height, lang), |_| {
         let (run, epochs) = host.read(|session| {

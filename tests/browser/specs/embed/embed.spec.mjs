@@ -93,7 +93,7 @@ test("a view that is to be watched tells the run, with one thing to do", { tag: 
   await expect(page.getByRole("button", { name: "Details" })).toHaveCount(0);
   await page.keyboard.press("2");
   await expect(page.getByRole("heading", { level: 2 }), "the page around has chosen how it is seen").toBeVisible();
-  await page.getByRole("button", { name: /^Play/ }).click();
+  await page.getByRole("button", { name: /^Play ·/ }).click();
   await expect(page.getByRole("button", { name: "Pause" })).toBeVisible();
   expect(await page.evaluate(() => Object.keys(localStorage))).toEqual([]);
 });

@@ -2,7 +2,7 @@
 
 import { readFile } from "node:fs/promises";
 import { expect, test } from "../../support/page.mjs";
-import { addressWith, caption, changeThisRun, expectTrace, faults, gallery, inspector, linkTo, open, seek, setup, stage, tab, timeOf, tool, traceAfter, traceOf, transport, unfoldWeights, weigh } from "../../support/steps.mjs";
+import { addressWith, caption, changeThisRun, expectTrace, faults, gallery, inspector, linkTo, open, seek, stage, tab, timeOf, tool, traceAfter, traceOf, transport, unfoldWeights, weigh } from "../../support/steps.mjs";
 
 const lesson = (page) => page.getByRole("region", { name: "Lesson", exact: true });
 const steps = (page) => lesson(page).getByRole("region", { name: "Steps" }).getByRole("list").first().locator("> li");
@@ -94,7 +94,7 @@ test("a saved lesson is opened, gets one more vote and is saved whole, with the 
   await openFile(mine);
   await expect(page.getByRole("heading", { name: "Five equal nodes." })).toBeVisible();
   await changeThisRun(page);
-  await button(page, "Add a vote to S5").click();
+  await page.getByRole("button", { name: "Add a vote to S5" }).click();
   await expect(page.getByRole("button", { name: "Back to the lesson" })).toBeVisible();
   await expect(page.getByText("Five equal nodes.")).toHaveCount(0);
   const saved = await save();
@@ -149,7 +149,7 @@ test("a teacher writes a lesson beside the run, tries it and shares it", { tag: 
   const recorder = page.getByRole("region", { name: "Recording a solution" });
   await expect(recorder.getByRole("button", { name: "Save as solution" })).toBeDisabled();
   await unfoldWeights(page);
-  await setup(page).getByRole("spinbutton", { name: "Weight of S1" }).fill("0");
+  await page.getByRole("spinbutton", { name: "Weight of S1" }).fill("0");
   await page.keyboard.press("Enter");
   for (const name of ["S2", "S3"]) await weigh(page, name, 0);
   await expect(recorder).toContainText("Goal reached. Save this solution?");
@@ -161,7 +161,7 @@ test("a teacher writes a lesson beside the run, tries it and shares it", { tag: 
   await goal.getByRole("checkbox", { name: "the faults" }).check();
 
   // All of it can be taken back, and made again.
-  const undo = button(transport(page), "Undo");
+  const undo = transport(page).getByRole("button", { name: "Undo" });
   await undo.click();
   await undo.click();
   await expect(goal).toContainText("no working solution");
@@ -302,7 +302,7 @@ test("who opens another scenario while recording finds their attempt again", { t
   await gallery(page, "Why writes survive crashes");
   await expect(recorder).toHaveCount(0);
   await expect(page.getByText("The solution you were recording has been kept.")).toBeVisible();
-  await button(transport(page), "Undo").click();
+  await transport(page).getByRole("button", { name: "Undo" }).click();
   await expectTrace(page, tried);
   await expect(recorder).toBeVisible();
   await recorder.getByRole("button", { name: "Cancel" }).click();
@@ -319,7 +319,7 @@ test("who opened a lesson can begin one of their own", { tag: "@full" }, async (
   await lesson(page).getByRole("button", { name: "Start from scratch" }).click();
   await expect(steps(page)).toHaveCount(0);
   await expect(field(page, "Title")).toHaveValue("");
-  await button(transport(page), "Undo").click();
+  await transport(page).getByRole("button", { name: "Undo" }).click();
   await expect(steps(page)).toHaveCount(before);
 });
 
@@ -331,7 +331,6 @@ test("on a phone, too, whoever keeps a solution is back at its goal", { tag: "@f
   const goal = steps(page).last();
   await goal.getByRole("combobox", { name: "Condition 1", exact: true }).selectOption({ label: "A node becomes “leader”: never." });
   await goal.getByRole("button", { name: "Record the solution" }).click();
-  await page.getByRole("navigation").getByRole("button", { name: "Setup" }).click();
   for (const name of ["S1", "S2", "S3"]) await weigh(page, name, 0);
   await page.getByRole("button", { name: "Save as solution" }).click();
   await expect(goal.getByRole("button", { name: "Record another solution" })).toBeFocused();

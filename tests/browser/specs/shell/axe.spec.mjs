@@ -179,24 +179,11 @@ for (const look of [{ colorScheme: "light", locale: "en-GB" }, { colorScheme: "d
     });
 
     const phone = { ...look, viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true };
-    const places = (page) => page.getByRole("navigation", { name: either("Views", "视图") }).getByRole("button");
 
-    test("a phone's stage and setup", { tag: "@full" }, async ({ visitor }) => {
+    test("a phone's stage, panels and menu", { tag: "@full" }, async ({ visitor }) => {
       const page = await visitor(phone);
       await open(page, `./${CRASHED}`);
-      for (const place of (await places(page).all()).slice(0, 2)) {
-        await place.click();
-        await check(page, await place.innerText());
-      }
-    });
-
-    test("a phone's inspector and menu", { tag: "@full" }, async ({ visitor }) => {
-      const page = await visitor(phone);
-      await open(page, `./${CRASHED}`);
-      for (const place of (await places(page).all()).slice(2)) {
-        await place.click();
-        await check(page, await place.innerText());
-      }
+      await check(page, "the Details view");
       await page.getByRole("button", { name: either("Tools", "工具") }).click();
       await expect(page.locator(".top .menu")).toBeVisible();
       await check(page, "the tools", ".top .menu");

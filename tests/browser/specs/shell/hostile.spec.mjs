@@ -1,6 +1,6 @@
 import { constants, deflateRawSync } from "node:zlib";
 import { expect, test } from "../../support/page.mjs";
-import { alert, gallery, linkTo, open, press, setup, switchLanguage, tool, traceOf, unfoldWeights } from "../../support/steps.mjs";
+import { alert, gallery, linkTo, open, press, switchLanguage, tool, traceOf, unfoldWeights } from "../../support/steps.mjs";
 
 const NODES = 101;
 const long = (letters) => ({ en: "W".repeat(letters), zh: "宽".repeat(letters) });
@@ -73,7 +73,7 @@ test("the worst that is let in leaves the page interactive, and can be left", { 
 
   await press(page, "Play");
   await expectAnswers(page);
-  await setup(page).getByRole("spinbutton", { name: "Weight of S1", exact: true }).fill("1");
+  await page.getByRole("spinbutton", { name: "Weight of S1", exact: true }).fill("1");
   await page.keyboard.press("Enter");
   await expectAnswers(page);
 

@@ -107,6 +107,41 @@ test("a double click on Play does not skip the first caption", async ({ visitor 
   await expect(page.getByRole("img", { name: /^Step 1 of/ })).toBeVisible();
 });
 
+test("the timeline does not give away the answer to a question", async ({ visitor }) => {
+  const page = await visitor(LAPTOP);
+  await page.goto("./#scenario=primary-backup/split-brain&open=present");
+  await traceOf(page);
+  for (let step = 1; step <= 6; step += 1) {
+    await page.keyboard.press("PageDown");
+    await expect(page.locator(".watch-steps .on")).toHaveCount(step + 1);
+    await expect(page.getByRole("img", { name: /^Requests:/ })).not.toHaveAccessibleName(/lost/);
+  }
+  await expect(caption(page)).toContainText("What happens to that write?");
+});
+
+test("a presenter clicks a node, and crashes it with Enter", async ({ visitor }) => {
+  const page = await visitor(LAPTOP);
+  await page.goto("./#scenario=raft/in-both&t=250&open=present");
+  await node(page, "S2").click();
+  await expect(button(page, "Crash")).toBeFocused();
+  await page.keyboard.press("Enter");
+  await expect(node(page, "S2")).toHaveAccessibleName(/crashed/);
+});
+
+test("a finger taps and drags a slider", { tag: "@chromium" }, async ({ visitor }) => {
+  const page = await visitor(phone(664));
+  await page.goto("./#live=1&t=1000");
+  const slider = page.getByRole("slider", { name: "Message loss" });
+  await slider.evaluate((own) => own.scrollIntoView({ block: "center" }));
+  const [[x, y], session] = [await middleOf(slider), await page.context().newCDPSession(page)];
+  await page.touchscreen.tap(x, y);
+  await expect(slider).not.toHaveAttribute("aria-valuetext", /^0/);
+  for (let step = 0; step <= 10; step++) {
+    await session.send("Input.dispatchTouchEvent", { type: step ? "touchMove" : "touchStart", touchPoints: [{ x: x - 15 * step, y }] });
+  }
+  await expect(slider).toHaveAttribute("aria-valuetext", /^0/);
+});
+
 test("a goal shows the controls that it asks for, and one hint", async ({ visitor }) => {
   const page = await visitor(LAPTOP);
   for (const [goal, votes, movable] of [[8, 0, 2], [9, 1, 0]]) {
