@@ -124,3 +124,16 @@ fn a_sweep_over_the_election_timeout_agrees_with_the_trace() {
         }
     }
 }
+
+#[test]
+fn a_sweep_times_only_the_crashes_that_need_an_election() {
+    let scenario = raft(
+        r#""faults": [{"crash": "S1", "from": 1000}], "sweep": {"seeds": 3, "from": {"fault": "crash"},
+        "to": {"role": "leader"}, "vary": {"faults[0].crash": ["S1", "S2"], "faults[0].from": [1, 1000]}}"#,
+    );
+    let sweep = Sweep::of(&scenario, scenario.sweep.as_deref().expect("a sweep")).expect("valid");
+    let groups = group_samples((0..sweep.run_count()).map(|point| sweep.run(point).expect("a run")));
+    let counted = Vec::from_iter(groups.iter().map(|own| (own.without_election, own.mean().is_some())));
+    // At 1 ms, nobody leads yet, so even the crash of a follower is followed by an election.
+    assert_eq!(counted, [(0, true), (0, true), (0, true), (3, false)]);
+}

@@ -90,9 +90,9 @@ impl Scenario {
                 goal.solution = goal.solution.with_names(source, &[]);
             }
         }
-        let Self { id, title, text, start, next, mut handout, is_outdated, .. } = from;
+        let Self { id, title, text, start, next, mut handout, is_outdated, live_playhead, .. } = from;
         handout.iter_mut().for_each(|own| own.renames = own.renames.and(NodeSet::full(self.instances())));
-        self = Self { id, title, text, start, story, next, handout, is_outdated, ..self };
+        self = Self { id, title, text, start, story, next, handout, is_outdated, live_playhead, ..self };
         (self.claims, self.captions, self.sweep, self.unfit) = Default::default();
         self.beside.iter_mut().for_each(|beside| beside.claims.clear());
         for part in parts {

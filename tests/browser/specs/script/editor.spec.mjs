@@ -50,7 +50,7 @@ test("an error and an endless loop mark their line, until they are mended", asyn
 
 test("messages and steps show their line, and what a script says stays text", async ({ page }) => {
   await open(page, `./${LINK}`);
-  const show = (name) => button(page.locator(".code-switch"), name).click();
+  const show = (name) => page.locator(".code-switch").getByText(name).click();
   await show("Inspector");
   await node(page, "S1").click();
   await expect(inspector(page).locator(".variable").filter({ hasText: "mood" })).toContainText("calm");

@@ -26,7 +26,7 @@ test("a threshold flips the verdict and the run, and back", { tag: "@smoke" }, a
 test("under a pinned threshold a weight flips the verdict, which names two quorums apart, and the run", async ({ quorate: page }) => {
   const usual = await page.locator("[data-trace]").getAttribute("data-trace");
   await unfoldWeights(page);
-  await page.getByRole("slider", { name: /^Elect/ }).press("ArrowRight");
+  await page.getByRole("slider", { name: "Quorum: Elect" }).press("ArrowRight");
   const before = await traceAfter(page, usual);
   await expect(verdict(page)).not.toContainText("not overlap");
   await weigh(page, "S5", 9);

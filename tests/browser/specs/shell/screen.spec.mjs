@@ -14,7 +14,7 @@ function controls(page) {
       return control.checkVisibility() && control.contains(document.elementFromPoint(left + width / 2, top + height / 2));
     };
     const apart = [...all].filter((control) => !control.closest(".pic-field, .sq-view, .pic-views > * + *, .votes-bar, .votes-steps, .glance, .live-transport, .timeline-tools, .what-if, .strip, .edits > li + li, .time-parts"));
-    const parts = [".page-stage", ".votes", ".page-time", ".what-if > *"].filter((part) => document.querySelector(part)?.checkVisibility());
+    const parts = [".page-stage", ".votes", ".page-time", ".what-if :is(button, .strip)"].filter((part) => document.querySelector(part)?.checkVisibility());
     return [...parts, ...apart.filter(isInView).map((control) => control.ariaLabel ?? control.textContent)];
   });
 }

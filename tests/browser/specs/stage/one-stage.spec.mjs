@@ -33,7 +33,7 @@ test("no control moves between the sandbox, a story, a goal and Present mode", a
   await expect(caption(page)).toContainText("Servers can crash");
   const story = await places(page);
   expect(first).toMatchObject(story);
-  expect(Object.keys(first).filter((name) => !story[name])).toEqual(SHARED.slice(-2));
+  expect(Object.keys(first).filter((name) => !story[name])).toEqual(["Scene", "Sequence", "Quorums", ...SHARED.slice(-2)]);
   await changeThisRun(page);
   await expectSamePlaces();
   await button(page, "Add a vote to S1").click();
@@ -205,11 +205,27 @@ for (const height of [664, 844]) {
   });
 }
 
+test("the sandbox has its logs and its main action on the first screen of any phone", async ({ visitor }) => {
+  const page = await visitor(phone(664));
+  await page.goto("./#live=1&t=1000");
+  for (const [width, height] of [[320, 568], [360, 640], [375, 553], [390, 700], [412, 730], [390, 760], [390, 844]]) {
+    await page.setViewportSize({ width, height });
+    await settled(page);
+    await expect(page.locator(".sc-log"), `${width} × ${height}`).toHaveCount(5);
+    await expect.poll(() => page.locator("#go-on").evaluate((main) => {
+      const { left, bottom } = main.getBoundingClientRect();
+      return main.contains(document.elementFromPoint(left + 20, bottom - 3));
+    }), `${width} × ${height}`).toBe(true);
+  }
+});
+
 test("no scroll on a phone changes the cluster", { tag: "@chromium" }, async ({ visitor }) => {
   const page = await visitor(phone(664));
   const session = await page.context().newCDPSession(page);
   const starts = { "live=1&t=1000": [".sc-log", ".node", ".votes-part", ".votes-mark circle", ".live-network input"], "scenario=raft/in-both&goal=8": [".sc-log", ".fault-hold"] };
   for (const [link, parts] of Object.entries(starts)) {
+    // Opening another scenario in the same page could be undone.
+    await page.goto("about:blank");
     await page.goto(`./#${link}`);
     await expect(page.locator(parts.at(-1)).last()).toBeAttached();
     for (const part of parts) {
