@@ -1,6 +1,6 @@
 //! A slider for a single value.
 
-use super::{GestureIdTracker, KEY_REPEAT_WINDOW_MS, SliderScale, arrow_key_increases};
+use super::{GestureIdTracker, KEY_REPEAT_WINDOW_MS, SliderScale, arrow_key_increases, input_value};
 use crate::host::Host;
 use crate::platform::dom;
 use web_sys::HtmlInputElement;
@@ -43,37 +43,35 @@ pub(crate) fn Slider(props: &SliderProps) -> Html {
     // A browser moves the thumb as soon as a finger lands, although it may be about to scroll. So a touch counts only
     // once it has moved sideways or is lifted. This is where it landed, until then.
     let undecided_touch = use_mut_ref(|| None::<(i32, i32)>);
+    // The position that has not been reported yet. The element's own is reset by every render.
+    let pending = use_mut_ref(|| None);
     let commit = {
-        let (gestures, scale, on_change, node) =
-            (gestures.clone(), props.scale, props.on_change.clone(), node.clone());
+        let (gestures, scale, on_change) = (gestures.clone(), props.scale, props.on_change.clone());
+        let (touch, pending) = (undecided_touch.clone(), pending.clone());
         Callback::from(move |()| {
-            if let Some(position) =
-                node.cast::<HtmlInputElement>().and_then(|input| input.value().parse().ok())
-            {
+            let position = pending.borrow_mut().take_if(|_| touch.borrow().is_none());
+            if let Some(position) = position {
                 on_change.emit((scale.value_at(position), gestures.current_id()));
             }
         })
     };
     let oninput = {
-        let (touch, commit) = (undecided_touch.clone(), commit.clone());
-        move |_| {
-            if touch.borrow().is_none() {
-                commit.emit(());
-            }
-        }
+        let pending = pending.clone();
+        commit.reform(move |event: InputEvent| *pending.borrow_mut() = input_value(&event).parse().ok())
     };
     let onpointermove = {
         let touch = undecided_touch.clone();
-        move |event: PointerEvent| {
+        commit.reform(move |event: PointerEvent| {
             touch.borrow_mut().take_if(|(x, y)| {
                 (event.client_x() - *x).abs() > (event.client_y() - *y).abs().max(DRAG_START_PX)
             });
-        }
+        })
     };
     let position = props.scale.position_of(props.value).to_string();
     let onpointercancel = {
         let (touch, node, position) = (undecided_touch.clone(), node.clone(), position.clone());
         move |_| {
+            pending.take();
             if let Some(input) = node.cast::<HtmlInputElement>().filter(|_| touch.take().is_some()) {
                 input.set_value(&position);
             }
@@ -100,9 +98,8 @@ pub(crate) fn Slider(props: &SliderProps) -> Html {
         }
     };
     let onpointerup = move |_| {
-        if undecided_touch.take().is_some() {
-            commit.emit(());
-        }
+        undecided_touch.take();
+        commit.emit(());
         gestures.on_pointer_up();
     };
     html! {

@@ -81,7 +81,7 @@ pub(crate) fn RecordingInfo(props: &SetupSectionProps) -> Html {
     };
     let close = Callback::from(move |_: MouseEvent| {
         host.perform(History::Undo);
-        dom::focus_soon("timeline".to_owned());
+        dom::focus_soon("live-toggle".to_owned());
     });
     let nodes = NodeId::all(legend.nodes.len())
         .zip(&legend.nodes)

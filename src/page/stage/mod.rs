@@ -286,7 +286,8 @@ pub(crate) fn ClusterDiagram(props: &ClusterDiagramProps) -> Html {
         .then(|| html! { <b>{ crate::words::DECIDING_VOTE.get(lang) }</b> });
     let round = vote.or(round);
     // A reader who has just asked for the controls needs the hint.
-    let needs_hint = told && host.disclosure().controls.get() && !host.read(Session::is_edited);
+    let needs_hint =
+        told && !host.is_embedded() && host.disclosure().controls.get() && !host.read(Session::is_edited);
     let bar = views::render_view_bar(
         host,
         &live,

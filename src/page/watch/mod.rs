@@ -126,8 +126,9 @@ pub(crate) fn Stage(StageProps { panel, column, mode, on_mode, panels }: &StageP
                 if has_answer { { host.render_lazily(|lazy| (lazy.render_changes_table)(column)) } }
                 { panels.column.clone() }
             </div>
-            <Timeline panel={panel.clone()} playback={playback.then(|| column.clone())} details={panels.timeline.clone()} />
+            // Tab selects the faults that it passes, which would change the inspector's tab on the way to it.
             if let Some(side) = panels.side.clone() { <div class="side">{ side }</div> }
+            <Timeline panel={panel.clone()} playback={playback.then(|| column.clone())} details={panels.timeline.clone()} />
         </main>
     }
 }

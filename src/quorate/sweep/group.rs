@@ -82,16 +82,19 @@ impl SweepGroup {
     /// determine it. Returns `None` for extremes and counts, or if there are fewer than 30 runs.
     #[must_use]
     pub fn interval(&self, measure: SweepStatistic) -> Option<[f64; 2]> {
-        let estimate = self.measured(measure).filter(|_| self.runs >= confidence::RUNS_MIN)?;
-        let quantile =
-            |sorted, runs, ppm| Some(confidence::quantile_interval(sorted, runs, f64::from(ppm) / 1e6));
+        let is_timed =
+            matches!(measure, SweepStatistic::Mean | SweepStatistic::Within(_) | SweepStatistic::By(_));
+        let runs = if is_timed { self.timed_runs() } else { self.runs };
+        let estimate = self.measured(measure).filter(|_| runs >= confidence::RUNS_MIN)?;
+        let quantile = |sorted, ppm| Some(confidence::quantile_interval(sorted, runs, f64::from(ppm) / 1e6));
         match measure {
             SweepStatistic::Mean => Some(confidence::mean_interval(&self.ms, estimate)),
-            SweepStatistic::Within(ppm) => quantile(&self.ms, self.timed_runs(), ppm),
-            SweepStatistic::Read(ppm) => quantile(&self.reads, self.runs, ppm),
-            SweepStatistic::Write(ppm) => quantile(&self.writes, self.runs, ppm),
-            SweepStatistic::By(_) => Some(confidence::proportion_interval(estimate, self.timed_runs())),
-            SweepStatistic::Fresh => Some(confidence::proportion_interval(estimate, self.runs)),
+            SweepStatistic::Within(ppm) => quantile(&self.ms, ppm),
+            SweepStatistic::Read(ppm) => quantile(&self.reads, ppm),
+            SweepStatistic::Write(ppm) => quantile(&self.writes, ppm),
+            SweepStatistic::By(_) | SweepStatistic::Fresh => {
+                Some(confidence::proportion_interval(estimate, runs))
+            }
             SweepStatistic::Shortest
             | SweepStatistic::Longest
             | SweepStatistic::Messages

@@ -38,7 +38,8 @@ test("a slider's way is one step back", { tag: "@full" }, async ({ quorate: page
   await page.mouse.move(box.x + 10, y);
   await page.mouse.down();
   await page.mouse.move(box.x + 10 + box.width / 2, y, { steps: 6 });
-  await page.mouse.move(box.x + 10 + 2 * box.width, y, { steps: 6 });
+  // In a wide bar, a vote is 36 px.
+  await page.mouse.move(box.x + 10 + 4 * 36, y, { steps: 6 });
   await page.mouse.up();
   await expect(slider).toHaveAttribute("aria-valuenow", "6");
   await traceAfter(page, before);

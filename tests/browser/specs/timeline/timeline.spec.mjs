@@ -65,6 +65,7 @@ test("a step leads back to the playhead, and playing stays with whoever looks el
 test("two fingers zoom and move, and leave the playhead where it was", { tag: "@full" }, async ({ visitor }) => {
   const page = await visitor({ hasTouch: true, isMobile: true, viewport: { width: 390, height: 844 } });
   await open(page, `./${minute}&t=300`);
+  await playhead(page).evaluate((head) => head.scrollIntoView({ block: "center" }));
   const head = await playhead(page).boundingBox();
   const y = Math.round(head.y + head.height * 0.6);
   const browser = await page.context().newCDPSession(page);
