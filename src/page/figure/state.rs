@@ -208,7 +208,9 @@ impl FigureState {
     pub(super) fn ensure_outcome_statement(&self, host: &Host) -> Option<OutcomeStatement> {
         if self.outcome_statement.borrow().is_none() && host.read(Session::computing).is_none() {
             let (statement, ends_before) = host.read(|session| {
-                let diagram_end = |about| host.prepare_sequence_figure(session, about);
+                let diagram_end = |about| {
+                    (host.lazy().expect("the player is loaded").prepare_sequence_figure)(host, session, about)
+                };
                 self.figure.statement_at_rest(
                     self.selected_value_index(),
                     session.scenario(),

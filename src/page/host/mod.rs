@@ -30,12 +30,10 @@ pub(crate) use props::{ByAddress, PanelProps};
 pub(crate) use tab::InspectorTab;
 
 use crate::words::{self, format_number, localize};
-use quorate::model::{Lang, NodeId, Time};
-use quorate::scenario::{LocalizedText, Scenario, View};
+use quorate::model::Lang;
+use quorate::scenario::{LocalizedText, View};
 use quorate::session::{Command, DirtyFlags, GestureId, Playback, Session};
-use quorate::sim::{Frame, SimulatedRun};
 use quorate::tell::Reader;
-use quorate::view::{Caption, CaptionMode};
 use std::cell::{Cell, RefCell};
 use std::rc::{Rc, Weak};
 use yew::{AttrValue, Callback, Html, MouseEvent};
@@ -328,14 +326,9 @@ impl Host {
         self.inner.on_request.emit(ShellRequest::ShowWatchView);
     }
 
-    /// Returns whether the lazily loaded editing code is available.
-    pub(crate) fn is_editing_code_loaded(&self) -> bool {
-        self.inner.lazy_functions.get().is_some()
-    }
-
     /// Starts downloading the editing code, unless it is already loaded.
     pub(crate) fn load_editing_code(&self) {
-        if !self.is_editing_code_loaded() {
+        if self.lazy().is_none() {
             self.inner.on_request.emit(ShellRequest::LoadEditingCode);
         }
     }
@@ -353,48 +346,14 @@ impl Host {
         self.refresh();
     }
 
-    /// Renders the field in which a node's weight is typed.
-    pub(crate) fn render_weight_input(&self, node: NodeId, weight: u32) -> Option<Html> {
-        Some((self.inner.lazy_functions.get()?.render_weight_input)(self, node, weight))
-    }
-
-    /// Returns a node that could fork the log on its own if it were Byzantine. This needs the editing code, which
-    /// is loaded with the Byzantine protocols.
-    pub(crate) fn node_that_can_fork_alone(&self, scenario: &Scenario) -> Option<NodeId> {
-        (self.inner.lazy_functions.get()?.node_that_can_fork_alone)(scenario)
-    }
-
-    /// Prepares a figure's Sequence view to illustrate the time `about`, and returns the time at which it is complete.
-    pub(crate) fn prepare_sequence_figure(&self, session: &Session, about: Time) -> Time {
-        let functions = self.inner.lazy_functions.get().expect("a figure is drawn by the player");
-        (functions.prepare_sequence_figure)(self, session, about)
-    }
-
-    /// Returns the caption below the diagram in the Details view. This needs the editing code, which is loaded with
-    /// that view.
-    pub(crate) fn caption_for_frame(
-        &self,
-        frame: &Frame,
-        run: &dyn SimulatedRun,
-        told: CaptionMode,
-        lang: Lang,
-    ) -> Caption {
-        self.inner
-            .lazy_functions
-            .get()
-            .map(|rest| (rest.caption_for_frame)(frame, run, told, lang))
-            .unwrap_or_default()
-    }
-
-    /// Renders the protocol setting that determines the run's outcome, or returns `None` if the nodes' voting
-    /// weights alone determine it.
-    pub(crate) fn render_deciding_setting(&self, panel: &PanelProps) -> Option<Html> {
-        (self.inner.lazy_functions.get()?.render_deciding_setting)(panel)
+    /// Returns the entry points of the editing code, once it is loaded.
+    pub(crate) fn lazy(&self) -> Option<&'static LazyFunctions> {
+        self.inner.lazy_functions.get()
     }
 
     /// Renders something with the lazily loaded code, or nothing until that is there.
     pub(crate) fn render_lazily(&self, render: impl FnOnce(&LazyFunctions) -> Html) -> Html {
-        self.inner.lazy_functions.get().map(render).unwrap_or_default()
+        self.lazy().map(render).unwrap_or_default()
     }
 
     /// Registers the entry points of the editing code, and applies the edits that were waiting for it.

@@ -424,7 +424,7 @@ impl Component for App {
                 let waiting = self.pending_message.take();
                 if let Some(player) = rest::full_page_functions().and(loaded_player()) {
                     // The initial run was computed without the property checks.
-                    if !self.host.is_editing_code_loaded() {
+                    if self.host.lazy().is_none() {
                         self.host.perform(Playback::Check);
                     }
                     self.host.register_lazy_functions(player.panel_functions);

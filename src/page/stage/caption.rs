@@ -85,7 +85,7 @@ impl CaptionState {
             telling.caption
         } else {
             let told = if playing { CaptionMode::Watching } else { CaptionMode::Stepping };
-            host.caption_for_frame(frame, lab.run(), told, lang)
+            host.lazy().map(|lazy| (lazy.caption_for_frame)(frame, lab.run(), told, lang)).unwrap_or_default()
         };
         (self.last_update.1, self.last_update.2) = (frame.event, lang);
         // While the run plays, an empty sentence does not replace the last one.

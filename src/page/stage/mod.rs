@@ -446,31 +446,22 @@ fn context_menu(
         })
     };
     let return_focus_to = return_focus_to.clone();
-    Some(host.render_lazily(|lazy| {
-        (lazy.render_context_menu)(
-            host,
-            &ContextMenuAnchor {
-                target: *target,
-                run_side,
-                target_bounds,
-                diagram_size,
-                node_bounds: host.read(|session| {
-                    session
-                        .frame()
-                        .nodes
-                        .iter()
-                        .filter_map(|node| state.borrow().bounding_box(session, TapTarget::Node(node.id)))
-                        .collect()
-                }),
-                partition_groups: state.borrow().diagram.sides(),
-                is_narrated,
-                opened_by_keyboard: return_focus_to.is_some(),
-                on_close,
-                on_switch_target: on_deed
-                    .reform(move |target| UserAction::Tap(target, return_focus_to.clone())),
-            },
-        )
-    }))
+    let anchor = ContextMenuAnchor {
+        target: *target,
+        run_side,
+        target_bounds,
+        diagram_size,
+        node_bounds: host.read(|session| {
+            let nodes = session.frame().nodes.iter().map(|node| TapTarget::Node(node.id));
+            nodes.filter_map(|node| state.borrow().bounding_box(session, node)).collect()
+        }),
+        partition_groups: state.borrow().diagram.sides(),
+        is_narrated,
+        opened_by_keyboard: return_focus_to.is_some(),
+        on_close,
+        on_switch_target: on_deed.reform(move |target| UserAction::Tap(target, return_focus_to.clone())),
+    };
+    Some((host.lazy()?.render_context_menu)(host, &anchor))
 }
 
 /// Returns the closing sentence of an embed's sequence diagram, if the playhead is at its end.
@@ -490,16 +481,15 @@ fn sequence_view(
     let ClusterDiagramProps { ref host, lang, side, told, .. } = *props;
     (state.borrow().shows_sequence_view() && size.0 > 0.0).then(|| {
         let state = Rc::clone(state);
-        host.render_lazily(|lazy| {
-            (lazy.render_sequence_view)(SequenceProps {
-                host: host.clone(),
-                lang,
-                side,
-                told,
-                size,
-                sight: Rc::new(move |session| state.borrow().draw_inputs(session)),
-            })
-        })
+        let props = SequenceProps {
+            host: host.clone(),
+            lang,
+            side,
+            told,
+            size,
+            sight: Rc::new(move |session| state.borrow().draw_inputs(session)),
+        };
+        host.render_lazily(|lazy| (lazy.render_sequence_view)(props))
     })
 }
 

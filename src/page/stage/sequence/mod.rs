@@ -296,24 +296,19 @@ fn context_menu(
         focus.iter().for_each(|from| _ = from.focus());
         hands.on_tap(None, focus.clone());
     });
-    let (sides, by_key, turn) = (Vec::new(), from.is_some(), Callback::noop());
-    host.render_lazily(|lazy| {
-        (lazy.render_context_menu)(
-            host,
-            &ContextMenuAnchor {
-                target: *about,
-                run_side: *side,
-                target_bounds: area,
-                diagram_size: *size,
-                node_bounds: Vec::new(),
-                partition_groups: sides,
-                is_narrated: *told,
-                opened_by_keyboard: by_key,
-                on_close: close,
-                on_switch_target: turn,
-            },
-        )
-    })
+    let anchor = ContextMenuAnchor {
+        target: *about,
+        run_side: *side,
+        target_bounds: area,
+        diagram_size: *size,
+        node_bounds: Vec::new(),
+        partition_groups: Vec::new(),
+        is_narrated: *told,
+        opened_by_keyboard: from.is_some(),
+        on_close: close,
+        on_switch_target: Callback::noop(),
+    };
+    host.render_lazily(|lazy| (lazy.render_context_menu)(host, &anchor))
 }
 
 fn deselect_on_escape(hands: SequenceHandlers) -> impl Fn(KeyboardEvent) {

@@ -41,7 +41,7 @@ pub(super) fn describe_guarantees(host: &Host, scenario: &Scenario, lang: Lang) 
     let named = |text: Text, node: Option<NodeId>| {
         localize(text, lang, &[("node", &node.map(|node| host.node_name(node)).unwrap_or_default())])
     };
-    let forker = host.node_that_can_fork_alone(scenario);
+    let forker = host.lazy().and_then(|lazy| (lazy.node_that_can_fork_alone)(scenario));
     if forker.is_some() {
         return summary("bad", true, named(words::FORKS_ALONE, forker));
     }

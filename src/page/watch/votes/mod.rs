@@ -167,7 +167,7 @@ fn CountedVotes(CountedVotesProps { column: props, count, leader }: &CountedVote
         })
         .collect();
     let title = host.read(title);
-    let deciding = host.render_deciding_setting(props);
+    let deciding = host.lazy().and_then(|lazy| (lazy.render_deciding_setting)(props));
     let is_sandbox = host.read(crate::sandbox::is_sandbox_open);
     let has_conditions = is_sandbox
         && host.read(|session| session.what_changed().is_none() && !session.is_state_editor_shown());

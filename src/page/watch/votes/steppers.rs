@@ -27,7 +27,8 @@ impl VotesBarView<'_> {
             let (host, weight) = (self.host.clone(), self.quorum_rule.weight_of(node).0);
             let ([_, fewer, more], name) =
                 (host.weight_control_labels(node, self.lang), host.node_name(node));
-            let input = is_detailed.then(|| host.render_weight_input(node, weight)).flatten();
+            let lazy = host.lazy().filter(|_| is_detailed);
+            let input = lazy.map(|lazy| (lazy.render_weight_input)(&host, node, weight));
             let gestures = Rc::clone(self.gestures);
             let on_step = Callback::from(move |by: i32| {
                 host.set_active_parameter(Parameter::Weight(node), false);
