@@ -31,7 +31,7 @@ for (const viewport of [{ width: 1440, height: 900 }, { width: 390, height: 844 
   });
 }
 
-test("the search knows people's words, and offers the table of a system that it knows", async ({ page }) => {
+test("the search knows people's words, and offers the table of a system that it knows", { tag: "@full" }, async ({ page }) => {
   await page.goto("./#scenario=raft/leader-crash");
   await dialogOf(page, "Scenarios");
   const found = shelf(page, "Search results");

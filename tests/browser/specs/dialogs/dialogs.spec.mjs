@@ -43,7 +43,7 @@ test("the focus returns to a side panel, which stays where it was scrolled to", 
   expect(await scroller.evaluate((element) => element.scrollTop)).toBe(400);
 });
 
-test("Escape first empties the search; a dialog that replaces another returns the focus as well", async ({ quorate: page }) => {
+test("Escape first empties the search; a dialog that replaces another returns the focus as well", { tag: "@full" }, async ({ quorate: page }) => {
   await button(page, "Scenarios").click();
   await dialog(page).getByRole("searchbox").fill("zab");
   await page.keyboard.press("Escape");

@@ -14,7 +14,7 @@ async function paste(page, baseURL, snippet) {
   await page.goto(address);
 }
 
-test("a figure varies the control that was last changed, wherever the focus went since", async ({ page }) => {
+test("a figure varies the control that was last changed, wherever the focus went since", { tag: "@full" }, async ({ page }) => {
   await open(page);
   await weigh(page, "S4", 2);
   await weigh(page, "S2", 3);

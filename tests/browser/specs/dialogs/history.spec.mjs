@@ -64,7 +64,7 @@ test("a register starts at nil, unless another start is chosen", { tag: "@full" 
   await expect(dialog(page).locator(".card")).toContainText("The initial value is assumed to be 0.");
 });
 
-test("a read of nil matches any value only if that is chosen", async ({ quorate: page }) => {
+test("a read of nil matches any value only if that is chosen", { tag: "@full" }, async ({ quorate: page }) => {
   const lost = `${FINE}\n${lines([1, "invoke", "read"], [1, "ok", "read", null])}`;
   await choose(page, lost);
   await expect(dialog(page).locator(".card")).toContainText("Not linearizable");
@@ -92,7 +92,7 @@ test("a bad history is refused in one sentence, and the session stays", { tag: "
   expect(await traceOf(page)).toBe(before);
 });
 
-test("an indented history in which nothing succeeded is not shown as a pass", async ({ quorate: page }) => {
+test("an indented history in which nothing succeeded is not shown as a pass", { tag: "@full" }, async ({ quorate: page }) => {
   const event = (type) => JSON.stringify({ process: 0, type, f: "write", value: 1 }, null, 2);
   await drop(page, "run.json", ["invoke", "info"].map(event).join("\n"));
   await expect(dialog(page).locator(".card")).toContainText("Inconclusive");

@@ -32,7 +32,7 @@ test("a comparison is folded away once another scenario is open", async ({ page 
   await expect(dialog(page).getByRole("table")).toHaveCount(0);
 });
 
-test("a sweep keeps its form, and counts the runs that needed no election apart", async ({ page }) => {
+test("a sweep keeps its form, and counts the runs that needed no election apart", { tag: "@full" }, async ({ page }) => {
   await open(page, "./#scenario=raft/leader-crash");
   await tool(page, "Parameter sweep");
   const [vary, and, measure] = ["Vary", "and", "Measure"].map((name) => dialog(page).getByRole("combobox", { name, exact: true }));

@@ -9,7 +9,7 @@ async function manyRuns(page) {
   await tool(page, "Parameter sweep");
 }
 
-test("a field is varied, the time is measured, and a result opens its run", async ({ page }) => {
+test("a field is varied, the time is measured, and a result opens its run", { tag: "@full" }, async ({ page }) => {
   const before = await open(page, "./#scenario=raft/leader-crash");
   await manyRuns(page);
   await dialog(page).getByRole("combobox", { name: "Vary" }).selectOption("Election timeout");

@@ -36,7 +36,7 @@ async function serve(page, body, headers = {}) {
   return wasm;
 }
 
-test("a saved figure works offline and without JavaScript, and a writer's text stays text", async ({ page, browser }, info) => {
+test("a saved figure works offline and without JavaScript, and a writer's text stays text", { tag: "@full" }, async ({ page, browser }, info) => {
   writeFileSync(info.outputPath("figure.html"), await save(page, "Diagram"));
   const address = pathToFileURL(info.outputPath("figure.html")).href;
   await page.goto(address);
@@ -51,7 +51,7 @@ test("a saved figure works offline and without JavaScript, and a writer's text s
   await still.close();
 });
 
-test("the simulator takes over on Play, with the reader's value, and leaves the other figure alone", async ({ page, article }) => {
+test("the simulator takes over on Play, with the reader's value, and leaves the other figure alone", { tag: "@full" }, async ({ page, article }) => {
   const wasm = await serve(page, await save(page, "Diagram"));
   await article(element() + element());
   await page.evaluate(() => addEventListener("ready", ({ target }) => (target.id = "ready"), true));
@@ -75,7 +75,7 @@ test("the simulator takes over on Play, with the reader's value, and leaves the 
   await expect(drawn(page, 1).getByRole("slider")).toHaveValue("0");
 });
 
-test("a tap that is not drawn, `load`, a listener or a change loads the simulator", async ({ page, article }) => {
+test("a tap that is not drawn, `load`, a listener or a change loads the simulator", { tag: "@full" }, async ({ page, article }) => {
   await serve(page, await save(page, "Quorums"));
   await page.setViewportSize({ width: 800, height: 1800 });
   await article(["", 'load="visible"', "", ""].map((more) => element(`open="quorums" ${more}`)).join(""));
@@ -99,7 +99,7 @@ test("the file goes on working if the simulator does not load, and the console s
   expect(complaints.splice(0).join()).toMatch(/_bg\.wasm did not load: .*fetch/i);
 });
 
-test("the first picture stays under a strict policy", async ({ page, article, complaints }) => {
+test("the first picture stays under a strict policy", { tag: "@full" }, async ({ page, article, complaints }) => {
   await serve(page, await save(page, "Diagram"), { "content-security-policy": "default-src 'none'" });
   await page.route("**/*.wasm", (route) => route.abort());
   await article(element() + element("", "<b>Poster</b>"));

@@ -36,7 +36,7 @@ async function article(page, baseURL, address) {
   return page.frameLocator("iframe");
 }
 
-test("a view in an article leaves the article, its address and the storage alone", async ({ page, baseURL }) => {
+test("a view in an article leaves the article, its address and the storage alone", { tag: "@full" }, async ({ page, baseURL }) => {
   const frame = await article(page, baseURL, "./?embed&controls=full#scenario=raft/two-leaders&t=300");
   await expect(frame.locator("[data-trace]")).toHaveAttribute("data-trace", /./);
   const before = await page.evaluate(() => history.length);
@@ -69,7 +69,7 @@ test("an embedded page takes language and colours from its address alone", async
   await expect(stage(page)).toContainText("领导者崩溃时，最新的条目还在复制途中");
 });
 
-test("the lines for other pages are this run", async ({ page, baseURL }) => {
+test("the lines for other pages are this run", { tag: "@full" }, async ({ page, baseURL }) => {
   const trace = await open(page, "./#scenario=paxos/two-proposers");
   await dialogOf(page, "Embed");
   const dialog = page.getByRole("dialog", { name: "Embed" });

@@ -96,7 +96,7 @@ test("a writer's mistake is shown in place of the poster", FULL, async ({ page, 
   await expect(page.getByText("Poster")).toBeHidden();
 });
 
-test("a sleeping figure wakes unnoticed after a redeploy", async ({ page, article, site }) => {
+test("a sleeping figure wakes unnoticed after a redeploy", { tag: "@full" }, async ({ page, article, site }) => {
   await article(FIGURE + GAP, from(site));
   await putToSleep(page);
   site.update();
@@ -106,7 +106,7 @@ test("a sleeping figure wakes unnoticed after a redeploy", async ({ page, articl
   expect(await page.evaluate(() => window.errors)).toEqual([]);
 });
 
-test("a sleeping figure keeps its picture offline, and wakes when the network returns", async ({ page, article, context }) => {
+test("a sleeping figure keeps its picture offline, and wakes when the network returns", { tag: "@full" }, async ({ page, article, context }) => {
   await article(FIGURE + GAP);
   await putToSleep(page);
   await context.setOffline(true);

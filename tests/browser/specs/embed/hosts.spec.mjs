@@ -194,7 +194,7 @@ test("time is told ten times a second at the most, whatever moves", { tag: "@ful
   expect(times.length).toBeLessThanOrEqual(Math.ceil((times.at(-1) - times[0]) / 90) + 1);
 });
 
-test("only the page around is listened to, and only in the words that are known", async ({ page, article }) => {
+test("only the page around is listened to, and only in the words that are known", { tag: "@full" }, async ({ page, article }) => {
   await article(`<quorate-run load="now" open="split" scenario="raft/two-leaders" at="500"></quorate-run><iframe id="other" src="about:blank"></iframe>`);
   const frame = frameOf(page);
   const trace = await traceOf(frame);

@@ -29,7 +29,7 @@ test("a figure has its height and title before it starts, and starts on sight", 
   }
 });
 
-test("a figure far out of view keeps its picture and its value, and wakes unnoticed", async ({ page, article }) => {
+test("a figure far out of view keeps its picture and its value, and wakes unnoticed", { tag: "@full" }, async ({ page, article }) => {
   await article(figure() + GAP);
   await ready(page);
   await slider(page).press("End");

@@ -87,7 +87,7 @@ test("a live run that opens or restarts out of view waits for the reader", async
   await expect(run(page)).toHaveJSProperty("paused", false);
 });
 
-test("a live run that allows only weights changes them from the playhead on", async ({ page, article }) => {
+test("a live run that allows only weights changes them from the playhead on", { tag: "@full" }, async ({ page, article }) => {
   await article(live('load="now" at="1000" open="watch" controls="full" edits="weights"'));
   const frame = frameOf(page);
   await passes(page, 1_000);
@@ -102,7 +102,7 @@ test("a live run that allows only weights changes them from the playhead on", as
   await expect(frame.getByRole("button", { name: /^(Crash S\d|Split the network|Write)$/ })).toHaveCount(0);
 });
 
-test("the dialog embeds a live player at the current time, but no live figure", async ({ page }) => {
+test("the dialog embeds a live player at the current time, but no live figure", { tag: "@full" }, async ({ page }) => {
   await page.emulateMedia({ reducedMotion: "reduce" });
   await page.goto("./#scenario=raft/sandbox&t=1200&live=1");
   await dialogOf(page, "Embed");

@@ -18,7 +18,7 @@ function watchParts(page) {
   return () => names.filter((name) => name && !SHARED_PARTS.includes(name)).sort();
 }
 
-test("a story fetches only its protocol, also when it is edited or left alone", async ({ page, visitor }) => {
+test("a story fetches only its protocol, also when it is edited or left alone", { tag: "@full" }, async ({ page, visitor }) => {
   const parts = watchParts(page);
   await page.clock.install();
   await page.goto("./?embed&controls=full#scenario=zab/primary-order&open=watch");
@@ -68,7 +68,7 @@ test("an embed fetches Raft and the Sequence view only if it uses them", { tag: 
   expect(hasFetched(raft)).toBe(true);
 });
 
-test("a story fetches the Sequence view when it is chosen, and again after a failure", async ({ page, complaints }) => {
+test("a story fetches the Sequence view when it is chosen, and again after a failure", { tag: "@full" }, async ({ page, complaints }) => {
   await page.route("**/split_sequence.wasm", (route) => route.abort());
   await installClock(page);
   await page.goto("./?embed&controls=full#scenario=zab/primary-order&open=watch&t=50");
@@ -87,7 +87,7 @@ test("a story fetches the Sequence view when it is chosen, and again after a fai
   complaints.length = 0;
 });
 
-test("a figure fetches the sequence diagram only if it shows it", async ({ page }) => {
+test("a figure fetches the sequence diagram only if it shows it", { tag: "@full" }, async ({ page }) => {
   const files = new Set();
   page.on("request", (request) => request.url().endsWith(".wasm") && files.add(request.url()));
   const countAfter = async (view) => {

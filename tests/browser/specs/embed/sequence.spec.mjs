@@ -67,7 +67,7 @@ async function watchDiagram(page) {
   return () => seen.jsonValue();
 }
 
-test("notes follow the control without a warning, and appear as the figure plays", async ({ page, article }) => {
+test("notes follow the control without a warning, and appear as the figure plays", { tag: "@full" }, async ({ page, article }) => {
   await installClock(page);
   await article(`<quorate-run vary="faults[0].from=15..70" open="sequence"><script type="application/json">${JSON.stringify(COMMIT)}</script></quorate-run>`);
   const frame = frameOf(page);
@@ -176,7 +176,7 @@ async function expectPlayedThrough(page, changes) {
   expect(seen.filter(({ top, labels }) => 0 < top && top < above && labels < all), "the middle, partly drawn").not.toEqual([]);
 }
 
-test("play() uncovers a figure, scrolls it and stops at its end", async ({ page, article }) => {
+test("play() uncovers a figure, scrolls it and stops at its end", { tag: "@full" }, async ({ page, article }) => {
   await installClock(page);
   await article(sequence('vary="none"', transactions(3)), { head });
   await expect(frameOf(page).locator(".sq-key")).toContainText(SCROLL_HINT);
@@ -190,7 +190,7 @@ test("play() uncovers a figure, scrolls it and stops at its end", async ({ page,
   expect(await stateOf(page)).toEqual({ ...before, ended: false });
 });
 
-test("`autoplay` uncovers a figure, scrolls it and stops at its end", async ({ page, article }) => {
+test("`autoplay` uncovers a figure, scrolls it and stops at its end", { tag: "@full" }, async ({ page, article }) => {
   await page.emulateMedia({ reducedMotion: "no-preference" });
   await installClock(page);
   // The figure waits until its lower end is in view.
@@ -219,7 +219,7 @@ for (const [name, attributes] of [["a figure that ends with its run", 'vary="non
   });
 }
 
-test("an embed with `since` opens with what follows, and first plays from the beginning", async ({ page, article }) => {
+test("an embed with `since` opens with what follows, and first plays from the beginning", { tag: "@full" }, async ({ page, article }) => {
   await installClock(page);
   await article(sequence('load="now" since="60"', transactions(3), POSTER), { head });
   const frame = frameOf(page);

@@ -115,7 +115,7 @@ test("a run takes the page's accent colour, as far as it is readable", async ({ 
   expect(Math.max(...(await accent())), "white letters stand on it").toBeLessThan(125);
 });
 
-test("steps lead through a story, past its question and its goals, and end on both sides", async ({ page, show }) => {
+test("steps lead through a story, past its question and its goals, and end on both sides", { tag: "@full" }, async ({ page, show }) => {
   await show(`<quorate-run scenario="raft/in-both"></quorate-run>`);
   const step = (by) => run(page).evaluate((run, by) => run.step(by).then(({ moved }) => moved, ({ message }) => message), by);
   expect(await step(-1)).toBe(false);

@@ -76,7 +76,7 @@ test("a node that is cut off is behind, and all checks hold", async ({ page }) =
   await expect(inspector(page)).toContainText(/S5 lagging at [\d.\s]+ ms/);
 });
 
-test("a run that ends without a quorum is stuck in the badge and in the checks, though no deadline has passed", async ({ page }) => {
+test("a run that ends without a quorum is stuck in the badge and in the checks, though no deadline has passed", { tag: "@full" }, async ({ page }) => {
   const faults = ["S1", "S2"].map((crash) => ({ crash, from: 1000 }));
   await open(page, `./${linkTo({ version: 1, protocol: "raft", nodes: 3, duration: 1600, faults })}`);
   await page.getByRole("button", { name: "Cluster is stuck at the end" }).click();

@@ -89,7 +89,7 @@ test("a table of many items and nodes scrolls both ways", { tag: "@full" }, asyn
   await expect(names.first()).toHaveText(first);
 });
 
-test("the trace scrolls to both ends, and comes back to the moment on show", async ({ page }) => {
+test("the trace scrolls to both ends, and comes back to the moment on show", { tag: "@full" }, async ({ page }) => {
   await open(page, run({ duration: 5_000, start: 2_500, clients: [{ every: 10 }] }));
   await tab(page, "Trace").click();
   const [list, now] = [inspector(page).locator(".trace-lines"), inspector(page).locator("[aria-current=true]")];

@@ -11,7 +11,7 @@ test.beforeEach(async ({ page }) => {
   await tab(page, "Trace").click();
 });
 
-test("the next event with some words is gone to, and the one before", async ({ page }) => {
+test("the next event with some words is gone to, and the one before", { tag: "@full" }, async ({ page }) => {
   const box = inspector(page).getByRole("combobox", { name: "Find an event" });
   await box.fill("S3 becomeleader");
   await box.press("Enter");

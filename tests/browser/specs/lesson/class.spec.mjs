@@ -140,7 +140,7 @@ test("a list in a legacy encoding keeps its names, and the guess is named", asyn
   await expect(grades.getByRole("status")).toHaveText(/graded 2 of 2 students\.\s*$/);
 });
 
-test("answers belong to their student, and viewing a submission stores nothing", async ({ page, visitor }) => {
+test("answers belong to their student, and viewing a submission stores nothing", { tag: "@full" }, async ({ page, visitor }) => {
   const link = await handOut(page);
   const shared = await visitor();
   await readFast(shared);
@@ -170,7 +170,7 @@ test("answers belong to their student, and viewing a submission stores nothing",
   expect(await handIn(other, "reached"), "Ann continues on another computer").toBe(ann);
 });
 
-test("a returning student sees the answer that counts and their attempt, and the next student does not", async ({ page: student }) => {
+test("a returning student sees the answer that counts and their attempt, and the next student does not", { tag: "@full" }, async ({ page: student }) => {
   await readFast(student);
   const requests = await persistenceRequests(student);
   const ask = () => student.getByRole("button", { name: /^Play · / }).press("PageDown");
@@ -199,7 +199,7 @@ test("a returning student sees the answer that counts and their attempt, and the
   await expect(student.getByText(/Your first answer|Last time/)).toHaveCount(0);
 });
 
-test("a wrong answer waits for the reader, and is recalled on the next visit unless the lesson is presented", async ({ page }) => {
+test("a wrong answer waits for the reader, and is recalled on the next visit unless the lesson is presented", { tag: "@full" }, async ({ page }) => {
   const requests = await persistenceRequests(page);
   const ask = async (mode) => {
     await page.goto("about:blank");
@@ -221,7 +221,7 @@ test("a wrong answer waits for the reader, and is recalled on the next visit unl
   await expect(page.getByText("Last time")).toHaveCount(0);
 });
 
-test("a student is warned if answers cannot be stored, and can still submit them", async ({ page: student }) => {
+test("a student is warned if answers cannot be stored, and can still submit them", { tag: "@full" }, async ({ page: student }) => {
   await readFast(student);
   await student.addInitScript(() => (Storage.prototype.setItem = () => { throw new DOMException("full", "QuotaExceededError"); }));
   await student.goto(HANDOUT);

@@ -24,7 +24,7 @@ for (const [width, height, least] of [[1366, 660, 16], [1024, 768, 16], [1920, 1
   });
 }
 
-test("a clicker returns to the last step of the previous story", async ({ page }) => {
+test("a clicker returns to the last step of the previous story", { tag: "@full" }, async ({ page }) => {
   await page.goto("./#scenario=raft/first-election&open=present");
   await traceOf(page);
   const steps = await page.locator(".watch-steps i").count();
@@ -48,7 +48,7 @@ test("Present mode shows terms and votes in a run without a story", async ({ pag
   await expect(node(page, "S2")).toHaveAccessibleName(/vote: S\d$/);
 });
 
-test("a live question keeps the layout, goes vote by vote, and returns to the lesson", async ({ page }) => {
+test("a live question keeps the layout, goes vote by vote, and returns to the lesson", { tag: "@full" }, async ({ page }) => {
   await page.setViewportSize({ width: 1366, height: 660 });
   await page.goto("./#scenario=raft/first-election&open=present");
   await traceOf(page);

@@ -16,7 +16,7 @@ const field = (page, name) => lesson(page).getByRole("textbox", { name, exact: t
 /** A run without a story: S4 comes to lead. */
 const PLAIN = `./${linkTo({ version: 1, protocol: "raft", seed: 7, duration: 1500 })}`;
 
-test("a changed copy does not bear its original's words until it is the original again", async ({ page }) => {
+test("a changed copy does not bear its original's words until it is the original again", { tag: "@full" }, async ({ page }) => {
   const before = await open(page, "./#scenario=raft/leader-crash");
   const told = await caption(page).getByRole("paragraph").innerText();
   await weigh(page, "S5", 9);
@@ -69,7 +69,7 @@ test("title, text and claims are written in the page, and a link carries them", 
   await expect(other).toHaveTitle(/^Nine votes for S5/);
 });
 
-test("a saved lesson is opened, gets one more vote and is saved whole, with the step that no longer fits marked", async ({ page }) => {
+test("a saved lesson is opened, gets one more vote and is saved whole, with the step that no longer fits marked", { tag: "@full" }, async ({ page }) => {
   const mine = {
     version: 1, title: "My lesson", text: "Count the votes.", protocol: "raft", leader: "S1", duration: 900, network: { delay: 5 }, claims: ["clean"],
     story: [{ say: "Five equal nodes." }, { when: { role: "leader", node: "S1" }, say: "S1 has 3 of 5 votes.", show: ["S1"], heard: ["S2", "S3"] }],
@@ -193,7 +193,7 @@ test("a teacher writes a lesson beside the run, tries it and shares it", { tag: 
   await expect(pupil).toHaveTitle(/^The leader crashes/);
 });
 
-test("goals and claims offer each property by name", async ({ page }) => {
+test("goals and claims offer each property by name", { tag: "@full" }, async ({ page }) => {
   await open(page, "./#scenario=raft/hand-over");
   await write(page);
   await add(page, "Goal");

@@ -21,7 +21,7 @@ test("a goal that is missed by its deadline names the deadline", async ({ page }
   await expect(page.locator(".tools-reply")).toContainText(/Still needed: .+ within the first \d+ ms\./);
 });
 
-test("after a reload, the reader's own answer stays theirs, and a shown solution stays an example", async ({ page }) => {
+test("after a reload, the reader's own answer stays theirs, and a shown solution stays an example", { tag: "@full" }, async ({ page }) => {
   await page.goto("./#scenario=raft/in-both&goal=9");
   await expect(votesOf(page, "S1")).toBeVisible();
   await button(page, "Add a vote to S1").dblclick();
@@ -44,13 +44,13 @@ test("a first caption is not shown before its time", async ({ page }) => {
   await expect(playhead(page)).toHaveAttribute("aria-valuenow", "1458");
 });
 
-test("the tool that opens the lesson editor says so", async ({ page }) => {
+test("the tool that opens the lesson editor says so", { tag: "@full" }, async ({ page }) => {
   await page.goto("./#scenario=raft/in-both");
   await tool(page, "Write a lesson");
   await expect(page.getByRole("region", { name: "Lesson", exact: true })).toBeVisible();
 });
 
-test("nothing before the election of lesson 3's second run tells what becomes of the entries", async ({ page }) => {
+test("nothing before the election of lesson 3's second run tells what becomes of the entries", { tag: "@full" }, async ({ page }) => {
   await page.goto("./#scenario=raft/votes-without-log&open=present");
   await traceOf(page);
   const said = async () => `${await page.locator(".say").textContent()} ${await page.locator(".glance").ariaSnapshot()}`;
@@ -61,7 +61,7 @@ test("nothing before the election of lesson 3's second run tells what becomes of
   }
 });
 
-test("a clicker steps wherever the focus is, and Enter returns from a detour", async ({ page }) => {
+test("a clicker steps wherever the focus is, and Enter returns from a detour", { tag: "@full" }, async ({ page }) => {
   await page.goto("./#scenario=raft/first-election&open=present");
   await traceOf(page);
   const expectStep = async (key) => {

@@ -5,7 +5,7 @@ import { addressWith, button, changeThisRun, overflows, playhead, traceOf } from
 const sentence = (page) => page.getByRole("heading", { level: 2 });
 const said = async (page) => (await sentence(page).innerText()).trim();
 
-test("the first story shows five servers, one sentence and one thing to do", async ({ page }) => {
+test("the first story shows five servers, one sentence and one thing to do", { tag: "@full" }, async ({ page }) => {
   await page.goto("./#scenario=raft/in-both");
   await traceOf(page);
   await expect(sentence(page)).toHaveText(/^Servers can crash, so five of them keep copies of the same log/);

@@ -231,14 +231,14 @@ test("a failed test is told without backticks", { tag: "@heavy" }, async ({ page
   for (const said of [result(page), page.locator(".code-defect"), page.locator(".say")]) await expect(said).not.toContainText("`");
 });
 
-test("a browser that stores nothing says so", async ({ page }) => {
+test("a browser that stores nothing says so", { tag: "@full" }, async ({ page }) => {
   await page.addInitScript(() => (Storage.prototype.setItem = () => { throw new DOMException("full", "QuotaExceededError"); }));
   await open(page, "./#scenario=script/register");
   await write(page, "// mine");
   await expect(alert(page)).toContainText("Your code could not be saved");
 });
 
-test("a test shows its progress, and can be cancelled", async ({ page }) => {
+test("a test shows its progress, and can be cancelled", { tag: "@full" }, async ({ page }) => {
   await open(page, "./#scenario=script/log-solved");
   // A worker that never answers, so that the test cannot end first.
   await page.route(/worker.*\.js/, (route) => route.fulfill({ contentType: "text/javascript", body: "" }));
@@ -302,7 +302,7 @@ test("an exercise is given to a class, handed in, and graded by its test", { tag
   await check(teacher, "the grades of an exercise");
 });
 
-test("the shortcut for the test names Cmd on a Mac", async ({ quorate: page }) => {
+test("the shortcut for the test names Cmd on a Mac", { tag: "@full" }, async ({ quorate: page }) => {
   await page.evaluate(() => Object.defineProperty(navigator, "platform", { value: "MacIntel" }));
   await gallery(page, /^3\. /);
   await expect(button(page, "Test")).toHaveAttribute("title", /Cmd\+Enter/);

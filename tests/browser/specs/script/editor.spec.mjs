@@ -33,7 +33,7 @@ test("a change runs again to the same moment, and can be undone", { tag: "@smoke
   await expectTrace(page, before);
 });
 
-test("an error and an endless loop mark their line, until they are mended", async ({ page }) => {
+test("an error and an endless loop mark their line, until they are mended", { tag: "@full" }, async ({ page }) => {
   const before = await open(page, `./${LINK}`);
   for (const [line, said] of [["node.nothing();", /TypeError/], ["for (;;) node.state.n++;", /steps|loop/], ["let 1;", /SyntaxError/]]) {
     await write(page, PING.replace(/console.*/, line));
@@ -48,7 +48,7 @@ test("an error and an endless loop mark their line, until they are mended", asyn
   await expect(page.locator(".cm-defect")).toHaveCount(0);
 });
 
-test("messages and steps show their line, and what a script says stays text", async ({ page }) => {
+test("messages and steps show their line, and what a script says stays text", { tag: "@full" }, async ({ page }) => {
   await open(page, `./${LINK}`);
   const show = (name) => page.locator(".code-switch").getByText(name).click();
   await show("Inspector");
@@ -66,7 +66,7 @@ test("messages and steps show their line, and what a script says stays text", as
   await expect(page.locator(".cm-cause")).toContainText("console.log");
 });
 
-test("the keyboard completes, fires no shortcut, and leaves the editor", async ({ page }) => {
+test("the keyboard completes, fires no shortcut, and leaves the editor", { tag: "@full" }, async ({ page }) => {
   await open(page, `./${LINK}`);
   await editor(page).press("ControlOrMeta+End");
   await page.keyboard.type("// 1 3 ? l n\nnode.isQ");
@@ -132,7 +132,7 @@ test("the interpreter is fetched when it is wanted, and one sentence says if it 
   await expect(panel(page).getByRole("status")).toBeEmpty();
 });
 
-test("an embed gives the same run, and keeps to its edits", async ({ page }) => {
+test("an embed gives the same run, and keeps to its edits", { tag: "@full" }, async ({ page }) => {
   const trace = await open(page, `./${LINK}`);
   expect(await open(page, `./?embed${LINK}`)).toBe(trace);
   expect(await open(page, `./?embed&edits=none${LINK}&open=watch`)).toBe(trace);
@@ -154,7 +154,7 @@ test("a lesson's goal is reached in the editor, and graded by a page that has ru
   await expect(teacher.getByRole("link", { name: /^Ann reached goal 1/ })).toBeVisible();
 });
 
-test("the worker compares a script with other protocols", async ({ page }) => {
+test("the worker compares a script with other protocols", { tag: "@full" }, async ({ page }) => {
   await open(page, "./#scenario=script/reads-solved");
   await tool(page, "Compare protocols");
   const dialog = page.getByRole("dialog");

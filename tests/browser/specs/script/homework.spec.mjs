@@ -65,7 +65,7 @@ async function expectAuthors(page, authors) {
   await expect(button(page, "Back to my code").or(page.getByLabel("Your earlier code"))).toHaveCount(0);
 }
 
-test("each student continues with their own code for each handout", async ({ page, context, visitor }) => {
+test("each student continues with their own code for each handout", { tag: "@full" }, async ({ page, context, visitor }) => {
   const teacher = await visitor();
   const [first, second] = [await handOut(teacher), await handOut(teacher)];
   for (const name of ["Ann", "Bob"]) {
@@ -101,7 +101,7 @@ test("each student continues with their own code for each handout", async ({ pag
   await expectAuthors(page, []);
 });
 
-test("the next student inherits no undo history or test result", async ({ page }) => {
+test("the next student inherits no undo history or test result", { tag: "@full" }, async ({ page }) => {
   await page.goto(HANDOUT);
   await begin(page, "Ann");
   await edit(page, "Ann");
@@ -120,7 +120,7 @@ test("the next student inherits no undo history or test result", async ({ page }
   await expect(page.getByRole("banner")).toContainText("Bob · ");
 });
 
-test("a submission can be edited without saving or submitting it", async ({ page, context }) => {
+test("a submission can be edited without saving or submitting it", { tag: "@full" }, async ({ page, context }) => {
   await page.goto(HANDOUT);
   await begin(page, "Ann");
   await edit(page, "Ann");
@@ -143,7 +143,7 @@ test("a submission can be edited without saving or submitting it", async ({ page
   await expectAuthors(teacher, []);
 });
 
-test("blocked storage is reported for as long as it lasts, and students stay apart", async ({ page }) => {
+test("blocked storage is reported for as long as it lasts, and students stay apart", { tag: "@full" }, async ({ page }) => {
   await page.addInitScript(() => {
     for (const name of ["localStorage", "sessionStorage"]) {
       Object.defineProperty(window, name, { get() { throw new DOMException("denied", "SecurityError"); } });

@@ -31,7 +31,7 @@ test("a time is typed with units or stepped, and a refused one stays with its li
   await expect(heartbeat).toHaveValue("100 ms");
 });
 
-test("both ends of a range are typed in one go, even if the first passes the second", async ({ page }) => {
+test("both ends of a range are typed in one go, even if the first passes the second", { tag: "@full" }, async ({ page }) => {
   await open(page);
   const [shortest, longest] = [field(page, "Election timeout: minimum"), field(page, "Election timeout: maximum")];
   await shortest.click();
@@ -44,7 +44,7 @@ test("both ends of a range are typed in one go, even if the first passes the sec
   await expect(longest).toHaveValue("3 s");
 });
 
-test("typing survives playback, and a slow heartbeat is judged by its future", async ({ page }) => {
+test("typing survives playback, and a slow heartbeat is judged by its future", { tag: "@full" }, async ({ page }) => {
   await page.emulateMedia({ reducedMotion: "no-preference" });
   await page.goto("./");
   await expect(page.locator(".say")).toContainText("S2 leads, and writes succeed");
@@ -57,7 +57,7 @@ test("typing survives playback, and a slow heartbeat is judged by its future", a
   await expect(changes).not.toContainText("The outcome is the same");
 });
 
-test("a link between sites is entered and drawn as a round trip", async ({ page }) => {
+test("a link between sites is entered and drawn as a round trip", { tag: "@full" }, async ({ page }) => {
   await page.emulateMedia({ reducedMotion: "reduce" });
   await page.goto("./");
   await page.locator("select", { hasText: "Three regions" }).selectOption("Three regions");

@@ -12,7 +12,7 @@ const tab = (page, en, zh) => inspector(page).getByRole("tab", { name: either(en
 for (const look of [{ colorScheme: "light", locale: "en-GB" }, { colorScheme: "dark", locale: "zh-CN" }]) {
   const { colorScheme, locale } = look;
   test.describe(`axe finds nothing: ${colorScheme}, ${locale}`, { tag: colorScheme === "dark" ? "@full" : [] }, () => {
-    test("the page, and a message", async ({ visitor }) => {
+    test("the page, and a message", { tag: "@full" }, async ({ visitor }) => {
       const page = await visitor(look);
       await open(page);
       await check(page, "as it opens");
@@ -24,7 +24,7 @@ for (const look of [{ colorScheme: "light", locale: "en-GB" }, { colorScheme: "d
       await check(page, "a part of the timeline, without the playhead", ".page-time");
     });
 
-    test("a run that is told, from the first sentence to a goal", async ({ visitor }) => {
+    test("a run that is told, from the first sentence to a goal", { tag: "@full" }, async ({ visitor }) => {
       const page = await visitor(look);
       await page.goto("./#scenario=raft/in-both");
       await traceOf(page);

@@ -36,7 +36,7 @@ for (const [screen, options] of Object.entries(SCREENS)) {
   }
 }
 
-test("the outcome bar opens on request, and keeps votes apart from times", async ({ page }) => {
+test("the outcome bar opens on request, and keeps votes apart from times", { tag: "@full" }, async ({ page }) => {
   await page.goto(STORY);
   await changeThisRun(page);
   await expect(requests(page)).toBeVisible();

@@ -31,7 +31,7 @@ test("playing, stepping and jumping by keys", { tag: "@smoke" }, async ({ quorat
   await expect(playhead(page)).toHaveAttribute("aria-valuenow", "2400");
 });
 
-test("the first stop leads past the panels to the timeline", async ({ page }) => {
+test("the first stop leads past the panels to the timeline", { tag: "@full" }, async ({ page }) => {
   await open(page, "./#scenario=raft/leader-crash&open=workbench");
   await page.keyboard.press("Tab");
   await expect(page.getByRole("link", { name: "Skip to the timeline" })).toBeFocused();

@@ -53,7 +53,7 @@ test("the button translates the page, and the browser remembers", { tag: "@smoke
   await expect(page).toHaveTitle(/^The leader crashes/);
 });
 
-test("a Chinese browser sees no English: stage, setup and every tab", async ({ visitor }) => {
+test("a Chinese browser sees no English: stage, setup and every tab", { tag: "@full" }, async ({ visitor }) => {
   const page = await visitor({ locale: "zh-CN" });
   await open(page, "./#scenario=raft/leader-crash");
   await expect(page.locator("html")).toHaveAttribute("lang", "zh-Hans");

@@ -17,7 +17,7 @@ test("a large run gets one notice, which does not come back with every change", 
   await expect(alert(page)).toBeEmpty();
 });
 
-test("a lesson with a bad solution opens, with a notice that names the place", async ({ page }) => {
+test("a lesson with a bad solution opens, with a notice that names the place", { tag: "@full" }, async ({ page }) => {
   const lesson = (solution) => run({ duration: 500, story: [{ say: "Look." }, { say: "Break it.", goal: [{ violated: "anything" }], solution }] });
   await open(page, lesson({ seed: "x" }));
   await expect(alert(page)).toContainText("This lesson contains an error: `story[1].solution.seed` must be");

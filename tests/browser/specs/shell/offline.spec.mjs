@@ -34,7 +34,7 @@ async function save(page) {
 /** Waits until so many versions of the page are kept. */
 const keeps = (page, versions) => expect.poll(() => page.evaluate(async () => (await caches.keys()).length)).toBe(versions);
 
-test("the one file opens from a disk: the minute is told, the workbench works", async ({ page }) => {
+test("the one file opens from a disk: the minute is told, the workbench works", { tag: "@full" }, async ({ page }) => {
   const file = pathToFileURL(join(DIST, "quorate.html")).href;
   await installClock(page);
   await page.goto(file);

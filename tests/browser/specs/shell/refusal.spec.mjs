@@ -44,7 +44,7 @@ test("a page that is opened by a bad link says so and opens what it would have w
   await expect(page).toHaveTitle(/^Why writes survive crashes/);
 });
 
-test("a stored session that cannot be read is said once and forgotten", async ({ page }) => {
+test("a stored session that cannot be read is said once and forgotten", { tag: "@full" }, async ({ page }) => {
   await open(page);
   await page.evaluate(() => localStorage.setItem("quorate.session", "#s=1.AAAA"));
   const comeBack = async () => {

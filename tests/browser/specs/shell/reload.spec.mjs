@@ -37,7 +37,7 @@ test("the address names what is open from the start, and a changed link does not
   expect(await traceOf(page)).toBe(trace);
 });
 
-test("Back goes to what was open before, as it was left, and many changes are one entry", async ({ page }) => {
+test("Back goes to what was open before, as it was left, and many changes are one entry", { tag: "@full" }, async ({ page }) => {
   const first = await open(page, "./#scenario=raft/leader-crash");
   const entries = await page.evaluate(() => history.length);
   await weighAndKeep(page, "S5", 6);

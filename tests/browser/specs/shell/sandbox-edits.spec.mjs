@@ -30,7 +30,7 @@ test("starting again keeps sites and latencies, and removes the faults", async (
   expect(await timeOf(page)).toBe(0);
 });
 
-test("a saved sandbox opens as the same sandbox, without a warning", async ({ page, visitor }) => {
+test("a saved sandbox opens as the same sandbox, without a warning", { tag: "@full" }, async ({ page, visitor }) => {
   await visit(page, `${linkTo(DESIGN)}&live=1`);
   await page.locator("#go-on").click();
   await button(page, "Share").click();

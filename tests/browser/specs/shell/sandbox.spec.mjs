@@ -137,7 +137,7 @@ for (const [screen, options] of Object.entries(SCREENS)) {
   });
 }
 
-test("weights let two nodes carry on against three", async ({ visitor }) => {
+test("weights let two nodes carry on against three", { tag: "@full" }, async ({ visitor }) => {
   const page = await visit(visitor);
   for (const votes of ["2", "3"]) {
     await button(page, "Add a vote to S1").click();
@@ -149,7 +149,7 @@ test("weights let two nodes carry on against three", async ({ visitor }) => {
   await expectPlaying(page);
 });
 
-test("extra delay prevents any leader, and the panel says why", async ({ visitor }) => {
+test("extra delay prevents any leader, and the panel says why", { tag: "@full" }, async ({ visitor }) => {
   const page = await visit(visitor);
   await slider(page, "Extra delay").press("End");
   await expect(slider(page, "Extra delay")).toHaveAttribute("aria-valuetext", "500 ms");
@@ -158,7 +158,7 @@ test("extra delay prevents any leader, and the panel says why", async ({ visitor
   await expectPlaying(page);
 });
 
-test("a change of weights during a partition loses writes in Multi-Paxos, but not in Raft", async ({ visitor }) => {
+test("a change of weights during a partition loses writes in Multi-Paxos, but not in Raft", { tag: "@full" }, async ({ visitor }) => {
   const page = await visit(visitor);
   await picker(page, "Sandbox protocol").selectOption("Multi-Paxos");
   await expect(page).toHaveTitle(/^Multi-Paxos sandbox/);
@@ -188,7 +188,7 @@ test("Write sends the existing client's next letter", async ({ page }) => {
   await expect(page.locator(".pic-field").getByRole("button", { name: /^client/ })).toHaveText([/write f/]);
 });
 
-test("a weight that is changed by keyboard keeps the focus, and playback continues", async ({ visitor }) => {
+test("a weight that is changed by keyboard keeps the focus, and playback continues", { tag: "@full" }, async ({ visitor }) => {
   const page = await visit(visitor);
   await votesOf(page, "S3").press("ArrowRight");
   await expect(votesOf(page, "S3")).toHaveAttribute("aria-valuenow", "2");
@@ -198,7 +198,7 @@ test("a weight that is changed by keyboard keeps the focus, and playback continu
   await expect(page.locator(".votes-steps div > span")).toHaveText(["S1: 1", "S2: 1", "S3: 2", "S4: 1", "S5: 1"]);
 });
 
-test("the link to the what-if hands the focus to Play", async ({ visitor }) => {
+test("the link to the what-if hands the focus to Play", { tag: "@full" }, async ({ visitor }) => {
   const page = await visit(visitor);
   await votesOf(page, "S3").press("ArrowRight");
   await button(page, "What if it had been like this from the start?").press("Enter");
@@ -206,7 +206,7 @@ test("the link to the what-if hands the focus to Play", async ({ visitor }) => {
   await expect(button(page, "Play")).toBeFocused();
 });
 
-test("a change of weights is on the timeline and in a shared link, and can be undone", async ({ page, visitor }) => {
+test("a change of weights is on the timeline and in a shared link, and can be undone", { tag: "@full" }, async ({ page, visitor }) => {
   // The timeline shows only the recent past, so the change would leave it during playback.
   await visitPaused(page);
   await button(page, "Add a vote to S1").click();
@@ -223,7 +223,7 @@ test("a change of weights is on the timeline and in a shared link, and can be un
   await expect(changes(page)).toHaveCount(0);
 });
 
-test("Start again keeps only the choices above the picture", async ({ page }) => {
+test("Start again keeps only the choices above the picture", { tag: "@full" }, async ({ page }) => {
   await visitPaused(page);
   const choices = { "Sandbox protocol": "Multi-Paxos", "Number of nodes": "7 nodes", "Where the nodes are": "Three regions" };
   const chosen = (name) => picker(page, name).locator("option:checked");
@@ -258,7 +258,7 @@ async function choose(page, target, action) {
   await page.getByRole("dialog").getByRole("button", { name: action, exact: true }).click();
 }
 
-test("a typed heartbeat acts from now on, is explained, and can be shared and undone", async ({ visitor }) => {
+test("a typed heartbeat acts from now on, is explained, and can be shared and undone", { tag: "@full" }, async ({ visitor }) => {
   const page = await visit(visitor);
   await typeTime(page, "Heartbeat", "1.65 s");
   await expect(status(page)).toContainText("Heartbeats come every 1.65 s, but a node times out after 150 to 300 ms");
@@ -273,7 +273,7 @@ test("a typed heartbeat acts from now on, is explained, and can be shared and un
   await expect(timeField(page, "Heartbeat")).toHaveValue("60 ms");
 });
 
-test("with etcd's timing, a site fails, and the preferred site takes the lead back", async ({ visitor }) => {
+test("with etcd's timing, a site fails, and the preferred site takes the lead back", { tag: "@full" }, async ({ visitor }) => {
   const page = await visit(visitor);
   const site = (name) => page.getByRole("button", { name: new RegExp(`^Site ${name}`) });
   await picker(page, "Where the nodes are").selectOption({ label: "Three regions" });
@@ -289,7 +289,7 @@ test("with etcd's timing, a site fails, and the preferred site takes the lead ba
   await expect(page.getByRole("button", { name: /^S[12], term \d+, leader/ })).toBeVisible({ timeout: 30_000 });
 });
 
-test("a returning visitor is told that their cluster was restored", async ({ page }) => {
+test("a returning visitor is told that their cluster was restored", { tag: "@full" }, async ({ page }) => {
   await visitPaused(page);
   await button(page, "Add a vote to S1").click();
   await expect.poll(async () => (await kept(page))?.changes?.length).toBe(1);
@@ -323,7 +323,7 @@ test("with reduced motion the first screen waits, and leads to the tour and back
   await expect(button(page, "Tour")).toBeVisible();
 });
 
-test("a shared link opens at the same moment and carries on, and so does the next visit", async ({ visitor }) => {
+test("a shared link opens at the same moment and carries on, and so does the next visit", { tag: "@full" }, async ({ visitor }) => {
   const page = await visitor({ reducedMotion: "no-preference" });
   await page.goto("./#live=1&t=5000");
   await crashLeader(page);
@@ -340,7 +340,7 @@ test("a shared link opens at the same moment and carries on, and so does the nex
   await expect(status(page)).toContainText("S2 is down");
 });
 
-test("the header and the gallery's search open the sandbox of the current protocol", async ({ page }) => {
+test("the header and the gallery's search open the sandbox of the current protocol", { tag: "@full" }, async ({ page }) => {
   await page.goto("./#scenario=paxos/adopts&open=workbench");
   await button(page, "Sandbox").click();
   await expect(page).toHaveURL(/#scenario=paxos\/sandbox&live=1$/);
@@ -364,7 +364,7 @@ test("the menus above the picture choose the number of nodes and the protocol", 
   await expect(node(page, "S4")).toHaveCount(0);
 });
 
-test("a crash of the leader adds an election, and the panel says whose timeout ran out", async ({ visitor }) => {
+test("a crash of the leader adds an election, and the panel says whose timeout ran out", { tag: "@full" }, async ({ visitor }) => {
   const page = await visit(visitor);
   await expect(figure(page, "Elections")).toHaveText("1");
   await button(page, "Crash S2").click();

@@ -36,14 +36,14 @@ for (const moment of ["raft/in-both", "raft/in-both&t=520", "raft/in-both&goal=9
   });
 }
 
-test("the same limits hold after edits", async ({ page }) => {
+test("the same limits hold after edits", { tag: "@full" }, async ({ page }) => {
   await openToChange(page);
   for (const name of ["S1", "S2"]) await page.getByRole("slider", { name: `${name}’s votes` }).press("ArrowRight");
   await expect(page.getByRole("button", { name: /^Revert: /, includeHidden: true })).toHaveCount(2);
   await expectFewControls(page);
 });
 
-test("the details keep the moment and the sentence, draw the logs once, and are in the link", async ({ page }) => {
+test("the details keep the moment and the sentence, draw the logs once, and are in the link", { tag: "@full" }, async ({ page }) => {
   await page.goto("./#scenario=raft/in-both&t=520");
   await traceOf(page);
   const sentence = await page.getByRole("heading", { level: 2 }).innerText();
@@ -64,7 +64,7 @@ test("the details keep the moment and the sentence, draw the logs once, and are 
   }
 });
 
-test("where weights do not decide, the setting that does stands with the votes", async ({ page }) => {
+test("where weights do not decide, the setting that does stands with the votes", { tag: "@full" }, async ({ page }) => {
   const before = await openToChange(page, "./#scenario=primary-backup/split-brain");
   await page.getByRole("region", { name: "Settings" }).getByRole("switch", { name: "Wait for backups" }).check();
   const waiting = await traceAfter(page, before);
@@ -74,7 +74,7 @@ test("where weights do not decide, the setting that does stands with the votes",
   await expect(page.getByRole("slider", { name: /’s votes$/ })).toHaveCount(9);
 });
 
-test("the first story moves, unless motion is reduced", async ({ visitor }) => {
+test("the first story moves, unless motion is reduced", { tag: "@full" }, async ({ visitor }) => {
   for (const [reducedMotion, moves] of [["no-preference", true], ["reduce", false]]) {
     const page = await visitor({ reducedMotion });
     await page.goto("./#scenario=raft/in-both");

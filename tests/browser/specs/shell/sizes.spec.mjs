@@ -15,7 +15,7 @@ for (const locale of ["en-GB", "zh-CN"]) {
   }
 }
 
-test("the menu fits the narrowest phone, also with the way back to the scenario", async ({ page }) => {
+test("the menu fits the narrowest phone, also with the way back to the scenario", { tag: "@full" }, async ({ page }) => {
   await open(page);
   await addFault(page, "Crash");
   await page.setViewportSize({ width: 320, height: 568 });

@@ -18,7 +18,7 @@ async function stage(page, protocol, state) {
   await page.keyboard.type(`${state}\n`);
 }
 
-test("logs are typed, and then changed by keyboard and pointer", async ({ page }) => {
+test("logs are typed, and then changed by keyboard and pointer", { tag: "@full" }, async ({ page }) => {
   await stage(page, "raft", "5 6 7 / 5 8 / 5 8");
   await expect(answers(page)).toContainText("Only S2 and S3 can win");
   await cell(page, "S1, index 2").click();
@@ -34,7 +34,7 @@ test("logs are typed, and then changed by keyboard and pointer", async ({ page }
   await expect(cell(page, "S3, index 2")).toHaveValue("8");
 });
 
-test("a leader of term 4 cannot have committed its old entry, and the run starts with that leader", async ({ page }) => {
+test("a leader of term 4 cannot have committed its old entry, and the run starts with that leader", { tag: "@full" }, async ({ page }) => {
   await stage(page, "raft", "1 2 / 1 2 / 1 2 / 1 / 1 3");
   await cell(page, "S1, term").fill("4");
   await cell(page, "S1, leader").click();
@@ -46,7 +46,7 @@ test("a leader of term 4 cannot have committed its old entry, and the run starts
   await expect(page.locator(".say")).toContainText("S1 leads");
 });
 
-test("an impossible log survives a reload, and runs in Multi-Paxos", async ({ page }) => {
+test("an impossible log survives a reload, and runs in Multi-Paxos", { tag: "@full" }, async ({ page }) => {
   await stage(page, "raft", "1 1 3 2 2");
   await expect(page).toHaveURL(/#s=/);
   await page.reload();
@@ -57,7 +57,7 @@ test("an impossible log survives a reload, and runs in Multi-Paxos", async ({ pa
   await expect(text(page)).toHaveValue(/^1 1 3 2 2/);
 });
 
-test("a server that is marked as down takes no part in the election", async ({ page }) => {
+test("a server that is marked as down takes no part in the election", { tag: "@full" }, async ({ page }) => {
   await stage(page, "raft", "5 6 7 / 5 8 / 5 8 8");
   await expect(answers(page)).toContainText("Only S2 and S3 can win");
   await cell(page, "S3, down").check();
@@ -74,7 +74,7 @@ test("a state that is too large to edit still opens with its answers", async ({ 
   await expect(page.getByText("too large to edit cell by cell")).toBeVisible();
 });
 
-test("the last edit in any tab is stored, and playback in another tab leaves it alone", async ({ page, context }) => {
+test("the last edit in any tab is stored, and playback in another tab leaves it alone", { tag: "@full" }, async ({ page, context }) => {
   const story = await context.newPage();
   await openToChange(story);
   await votesOf(story, "S2").press("ArrowRight");
@@ -88,14 +88,14 @@ test("the last edit in any tab is stored, and playback in another tab leaves it 
   await expect.poll(async () => (await kept(story))?.weights?.[1]).toBe(3);
 });
 
-test("acceptors choose a value only in one ballot", async ({ page }) => {
+test("acceptors choose a value only in one ballot", { tag: "@full" }, async ({ page }) => {
   await stage(page, "paxos", "X@1 / Y@2 / X@3");
   await expect(answers(page)).toContainText("No value is chosen");
   await cell(page, "A1, in ballot").fill("3");
   await expect(answers(page)).toContainText("“X” is chosen");
 });
 
-test("a presentation hides the answers until the clicker reveals them", async ({ page }) => {
+test("a presentation hides the answers until the clicker reveals them", { tag: "@full" }, async ({ page }) => {
   await page.goto(`./#json=${encodeURIComponent(DECREASING)}&live=1&open=present`);
   await expect(answers(page)).toContainText("Does this state violate an invariant?");
   await expect(page.locator("[aria-invalid]")).toHaveCount(0);
@@ -115,7 +115,7 @@ test("an embed shows a state that cannot be run", async ({ page, article }) => {
   await expect(answers(await frameOf(page))).toContainText("Terms never decrease");
 });
 
-test("the paste field grows without `field-sizing`", async ({ page }) => {
+test("the paste field grows without `field-sizing`", { tag: "@full" }, async ({ page }) => {
   await stage(page, "raft", "1");
   await page.addStyleTag({ content: "#state-text { field-sizing: fixed !important }" });
   const { height } = await text(page).boundingBox();
@@ -123,7 +123,7 @@ test("the paste field grows without `field-sizing`", async ({ page }) => {
   await expect.poll(async () => (await text(page).boundingBox()).height).toBeGreaterThan(height + 20);
 });
 
-test("the answers follow a change of a weight or of the threshold", async ({ page }) => {
+test("the answers follow a change of a weight or of the threshold", { tag: "@full" }, async ({ page }) => {
   await stage(page, "raft", "5 6 7 / 5 8 / 5 8");
   await cell(page, "S2, term").fill("8");
   await expect(answers(page)).toContainText("Only S2 and S3 can win");
@@ -133,7 +133,7 @@ test("the answers follow a change of a weight or of the threshold", async ({ pag
   await expect(answers(page)).toContainText("Only S2 and S3 can win");
 });
 
-test("a leader that is marked as down is drawn as crashed", async ({ page }) => {
+test("a leader that is marked as down is drawn as crashed", { tag: "@full" }, async ({ page }) => {
   await stage(page, "raft", "1 1 / 1 1 / 1");
   await cell(page, "S1, leader").click();
   await cell(page, "S1, down").check();
@@ -143,7 +143,7 @@ test("a leader that is marked as down is drawn as crashed", async ({ page }) => 
   await expect(button(page, "Crash S1")).toHaveCount(0);
 });
 
-test("a presentation continues in the editor, with the answers hidden", async ({ page }) => {
+test("a presentation continues in the editor, with the answers hidden", { tag: "@full" }, async ({ page }) => {
   await page.goto("./#scenario=raft/in-both&open=present");
   await tool(page, "Set the state");
   await expect(answers(page)).toContainText("Does this state violate an invariant?");

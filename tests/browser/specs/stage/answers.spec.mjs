@@ -25,7 +25,7 @@ test("a refusal says why, where it is seen", async ({ page }) => {
   await expect(asked(page, "VoteRefused")).toContainText(/S1 rejects S2's vote request because it has already voted for (S\d|itself) in term 1\./);
 });
 
-test("a committed entry says who made it so, by mouse and by keyboard", async ({ page }) => {
+test("a committed entry says who made it so, by mouse and by keyboard", { tag: "@full" }, async ({ page }) => {
   await open(page, "./#scenario=raft/leader-crash&t=900");
   await tab(page, "Logs").click();
   const why = inspector(page).getByRole("status").filter({ hasText: "voted yes" });

@@ -4,7 +4,7 @@ import { linkTo, node, openToChange, traceAfter, traceOf } from "../../support/s
 
 const settings = (page) => page.getByRole("region", { name: "Settings" });
 
-test("the deciding settings stand where the votes do, and say whether a write can be lost", async ({ page }) => {
+test("the deciding settings stand where the votes do, and say whether a write can be lost", { tag: "@full" }, async ({ page }) => {
   const first = await openToChange(page, "./#scenario=postgresql-patroni/fence");
   await expect(settings(page).getByRole("status")).toHaveText("An acknowledged write can be lost: commits do not wait for a standby.");
   await expect(page.getByRole("slider", { name: /’s votes$/ })).toHaveCount(0);
@@ -14,7 +14,7 @@ test("the deciding settings stand where the votes do, and say whether a write ca
   await check(page, "the settings of a failover");
 });
 
-test("a node's menu promotes it, pauses its agent and cuts its power", async ({ page }) => {
+test("a node's menu promotes it, pauses its agent and cuts its power", { tag: "@full" }, async ({ page }) => {
   const document = { version: 1, protocol: "postgresql-patroni", nodes: 3, start: 500, settings: { ttl: 300, loop_wait: 100, retry_timeout: 100 } };
   await page.goto(`./${linkTo(document)}`);
   let trace = await traceOf(page);

@@ -3,7 +3,7 @@
 import { expect, test } from "../../support/page.mjs";
 import { addressWith, faults, open, setup, stage, timeOf, traceOf } from "../../support/steps.mjs";
 
-test("a fork is changed alone, says when it parts, goes into the link, and is thrown away", async ({ page, visitor }) => {
+test("a fork is changed alone, says when it parts, goes into the link, and is thrown away", { tag: "@full" }, async ({ page, visitor }) => {
   await open(page, "./#scenario=raft/leader-crash&t=900");
   await setup(page).getByRole("combobox", { name: "Side by side" }).selectOption("a fork of this run");
   await expect(stage(page)).toContainText("The two runs are identical.");

@@ -43,7 +43,7 @@ test("a stake is dragged until it can fork, and a search opens the fork with its
   await check(page, "a fork with its evidence");
 });
 
-test("a liar's message is changed on the stage, and taken back on the timeline", async ({ page }) => {
+test("a liar's message is changed on the stage, and taken back on the timeline", { tag: "@full" }, async ({ page }) => {
   const scenario = { version: 1, protocol: "pbft", nodes: 4, liars: [{ twin: "S1" }], network: { delay: 10 }, clients: [{ target: "S1" }] };
   const before = await open(page, `./${linkTo(scenario)}&t=6&open=workbench`);
   await page.getByRole("button", { name: /^Message from S1 to S3/ }).first().click();

@@ -23,7 +23,7 @@ async function places(page) {
   return found;
 }
 
-test("no control moves between the sandbox, a story, a goal and Present mode", async ({ visitor }) => {
+test("no control moves between the sandbox, a story, a goal and Present mode", { tag: "@full" }, async ({ visitor }) => {
   const page = await visitor(LAPTOP);
   await page.goto("./#live=1&t=1000");
   await expect(button(page, "Crash S2")).toBeVisible();
@@ -51,7 +51,7 @@ test("no control moves between the sandbox, a story, a goal and Present mode", a
   await expectSamePlaces();
 });
 
-test("the Details view adds its panels to the same stage", async ({ visitor }) => {
+test("the Details view adds its panels to the same stage", { tag: "@full" }, async ({ visitor }) => {
   const page = await visitor(LAPTOP);
   await page.goto("./#scenario=raft/in-both&t=520&open=workbench");
   await expect(caption(page)).toContainText("Three servers stored");
@@ -62,7 +62,7 @@ test("the Details view adds its panels to the same stage", async ({ visitor }) =
   for (const only of [playhead(page), transport(page), button(page, "Undo"), button(page, "Add a vote to S1"), page.locator(".time-parts")]) await expect(only).toHaveCount(1);
 });
 
-test("a story has no controls, future faults or hints until the reader asks", async ({ visitor }) => {
+test("a story has no controls, future faults or hints until the reader asks", { tag: "@full" }, async ({ visitor }) => {
   const page = await visitor(LAPTOP);
   await page.goto("./#scenario=raft/in-both&t=300");
   await traceOf(page);
@@ -87,7 +87,7 @@ test("a story has no controls, future faults or hints until the reader asks", as
   await expectTrace(page, before);
 });
 
-test("the controls stay when an edit from a link is taken back by hand", async ({ visitor }) => {
+test("the controls stay when an edit from a link is taken back by hand", { tag: "@full" }, async ({ visitor }) => {
   const page = await visitor(LAPTOP);
   const before = await openToChange(page);
   await button(page, "Add a vote to S1").click();
@@ -98,7 +98,7 @@ test("the controls stay when an edit from a link is taken back by hand", async (
   await expect(button(page, "Remove a vote from S1")).toBeFocused();
 });
 
-test("a double click on Play does not skip the first caption", async ({ visitor }) => {
+test("a double click on Play does not skip the first caption", { tag: "@full" }, async ({ visitor }) => {
   const page = await visitor(LAPTOP);
   await page.goto("./#scenario=raft/in-both");
   await traceOf(page);
@@ -142,7 +142,7 @@ test("a finger taps and drags a slider", { tag: "@chromium" }, async ({ visitor 
   await expect(slider).toHaveAttribute("aria-valuetext", /^0/);
 });
 
-test("a goal shows the controls that it asks for, and one hint", async ({ visitor }) => {
+test("a goal shows the controls that it asks for, and one hint", { tag: "@full" }, async ({ visitor }) => {
   const page = await visitor(LAPTOP);
   for (const [goal, votes, movable] of [[8, 0, 2], [9, 1, 0]]) {
     await page.goto(`./#scenario=raft/in-both&goal=${goal}`);
@@ -154,7 +154,7 @@ test("a goal shows the controls that it asks for, and one hint", async ({ visito
   }
 });
 
-test("a hint is whole or absent", async ({ visitor }) => {
+test("a hint is whole or absent", { tag: "@full" }, async ({ visitor }) => {
   const page = await visitor(LAPTOP);
   for (const link of ["live=1", "scenario=raft/in-both&goal=8"]) {
     await page.goto(`./#${link}`);
@@ -174,7 +174,7 @@ test("a hint is whole or absent", async ({ visitor }) => {
   }
 });
 
-test("a pinned threshold says so, and one press releases it", async ({ visitor }) => {
+test("a pinned threshold says so, and one press releases it", { tag: "@full" }, async ({ visitor }) => {
   const page = await visitor(LAPTOP);
   await page.goto("./#scenario=raft/in-both");
   await changeThisRun(page);
@@ -244,7 +244,7 @@ test("no scroll on a phone changes the cluster", { tag: "@chromium" }, async ({ 
   }
 });
 
-test("on a phone, an answer with two bars has whole buttons", async ({ visitor }) => {
+test("on a phone, an answer with two bars has whole buttons", { tag: "@full" }, async ({ visitor }) => {
   const page = await visitor(phone(664));
   await page.goto("./#scenario=raft/leader-crash");
   await changeThisRun(page);
@@ -257,7 +257,7 @@ test("on a phone, an answer with two bars has whole buttons", async ({ visitor }
   }
 });
 
-test("a card says what its scenario teaches, under the name that the page then shows, and stories come first", async ({ page }) => {
+test("a card says what its scenario teaches, under the name that the page then shows, and stories come first", { tag: "@full" }, async ({ page }) => {
   await page.goto("./");
   await button(page, "Scenarios").click();
   await page.getByRole("button", { name: /^Raft /, expanded: false }).first().click();

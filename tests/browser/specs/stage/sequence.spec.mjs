@@ -34,7 +34,7 @@ async function show(page, address) {
   return trace;
 }
 
-test("a round fills the votes bar, an answer gives its rule, and a past message can be dropped", async ({ page }) => {
+test("a round fills the votes bar, an answer gives its rule, and a past message can be dropped", { tag: "@full" }, async ({ page }) => {
   const before = await show(page, "#scenario=raft/in-both&t=520");
   await expect(rounds(page).filter({ hasText: "Election, term 2" })).toContainText("Won with 3 of 5 votes (3 needed). Counted: S3, S4 and S5.");
   await expect(rounds(page).filter({ hasText: "Append no-op, term 2" })).toContainText("Still open");
@@ -59,7 +59,7 @@ test("a round fills the votes bar, an answer gives its rule, and a past message 
   await expect(diagram(page)).toBeVisible();
 });
 
-test("a crash moves past a message by keyboard and by mouse", async ({ page }) => {
+test("a crash moves past a message by keyboard and by mouse", { tag: "@full" }, async ({ page }) => {
   const before = await show(page, `${linkTo(BLOCKED)}&t=140&open=workbench`);
   const crash = diagram(page).getByRole("slider");
   await expect(rounds(page).first()).toContainText("Abandoned");
@@ -92,7 +92,7 @@ test("a finger drags a crash instead of scrolling", { tag: "@chromium" }, async 
   await traceAfter(page, before);
 });
 
-test("a long run scrolls back to its start, and returns to the playhead", async ({ page }) => {
+test("a long run scrolls back to its start, and returns to the playhead", { tag: "@full" }, async ({ page }) => {
   const long = { version: 1, protocol: "raft", duration: 20000, clients: [{ think: 20 }] };
   await show(page, `${linkTo(long)}&t=20000&open=workbench`);
   const first = rounds(page).filter({ hasText: "Election, term 1" });
@@ -135,7 +135,7 @@ for (const [direction, viewport, shortRun] of [
     const scrollBy = (page, distance) => scroller(page).evaluate((view, by) => view.scrollBy(by), { [side]: distance });
     const latestRound = (page) => rounds(page).last().textContent().then((text) => text.split(",")[0]);
 
-    test("no heading is cut at the edge of the view", async ({ page }) => {
+    test("no heading is cut at the edge of the view", { tag: "@full" }, async ({ page }) => {
       await show(page, `${linkTo(BUSY)}&t=1000&open=workbench`);
       await expect(diagram(page).locator(HEADING).first()).toBeAttached();
       for (let step = 0; step < 12; step++) {
@@ -146,7 +146,7 @@ for (const [direction, viewport, shortRun] of [
       expect(await distanceToEnd(page)).toBeGreaterThan(200);
     });
 
-    test("playback stays scrolled to the present, but not after the reader has scrolled back", async ({ page }) => {
+    test("playback stays scrolled to the present, but not after the reader has scrolled back", { tag: "@full" }, async ({ page }) => {
       await show(page, `${linkTo(BUSY)}&t=1000&open=workbench`);
       // The automatic speed would reach the end of this uneventful run within seconds.
       await transport(page).getByRole("combobox").selectOption("1:10");
@@ -173,7 +173,7 @@ for (const [direction, viewport, shortRun] of [
       await expect.poll(() => distanceToEnd(page)).toBeLessThan(2);
     });
 
-    test("playback keeps the elements of a finished round", async ({ page }) => {
+    test("playback keeps the elements of a finished round", { tag: "@full" }, async ({ page }) => {
       await installClock(page);
       await show(page, `${linkTo({ ...BUSY, duration: shortRun })}&t=${shortRun - 20}&open=workbench`);
       await expect(rounds(page).filter({ hasText: "Won" }).last()).toBeAttached();
@@ -209,7 +209,7 @@ test("an embed shows the exchange from `since` on, without the messages in `hide
   await expect(page.getByRole("alert")).toContainText("`since` must be a time in ms");
 });
 
-test("a tap on a vote pauses a live run and opens its card", async ({ page }) => {
+test("a tap on a vote pauses a live run and opens its card", { tag: "@full" }, async ({ page }) => {
   await page.goto("./#scenario=raft/sandbox&live=1&t=1000");
   await page.getByRole("group", { name: "View" }).getByRole("button", { name: "Sequence" }).click();
   const votes = thing(page, /says yes, and is counted/);

@@ -28,7 +28,7 @@ async function addVote(page) {
   await stepUntil(page, node(page, "S1").and(page.getByLabel("2 votes")));
 }
 
-test("the sandbox tells its round with a caption and halos, and has no bands", async ({ page }) => {
+test("the sandbox tells its round with a caption and halos, and has no bands", { tag: "@full" }, async ({ page }) => {
   const expectRound = async (caption, halos) => {
     await expect(round(page)).toContainText(caption);
     await expect(page.locator(".sc-counted rect")).toHaveCount(halos);
@@ -44,7 +44,7 @@ test("the sandbox tells its round with a caption and halos, and has no bands", a
   await expectRound("Election, term 2: S4 has 2 of the 3 votes that it needs.", 2);
 });
 
-test("nothing in the picture moves when the caption arrives", async ({ page }) => {
+test("nothing in the picture moves when the caption arrives", { tag: "@full" }, async ({ page }) => {
   let release;
   const released = new Promise((resolve) => (release = resolve));
   await page.route(laterParts(), (route) => released.then(() => route.continue()));
@@ -66,7 +66,7 @@ for (const [width, height] of [[390, 844], [320, 568]]) {
   });
 }
 
-test("the tour ends in the sandbox, on a phone too", async ({ page }) => {
+test("the tour ends in the sandbox, on a phone too", { tag: "@full" }, async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 760 });
   await page.goto("./");
   await button(page, "Tour").click();
@@ -95,7 +95,7 @@ for (const [where, address, protocol] of [["a playing sandbox", "./", "Raft"], [
   });
 }
 
-test("the menu lists every protocol in a group", async ({ page }) => {
+test("the menu lists every protocol in a group", { tag: "@full" }, async ({ page }) => {
   await page.goto(RUNNING);
   const menu = page.getByRole("combobox", { name: "Sandbox protocol" });
   await expect(menu.locator("optgroup > option")).toHaveCount(23);
@@ -103,7 +103,7 @@ test("the menu lists every protocol in a group", async ({ page }) => {
   await expect(menu.locator("optgroup", { hasText: "Zab" })).toHaveAttribute("label", "Replicated logs");
 });
 
-test("a node's menu starts with its actions, and covers no node", async ({ page }) => {
+test("a node's menu starts with its actions, and covers no node", { tag: "@full" }, async ({ page }) => {
   await page.goto(RUNNING);
   await expect(round(page)).not.toBeEmpty();
   for (const name of ["S1", "S2", "S3", "S4", "S5"]) {
@@ -118,7 +118,7 @@ test("a node's menu starts with its actions, and covers no node", async ({ page 
   }
 });
 
-test("a travelling message opens its menu while playback is paused", async ({ page }) => {
+test("a travelling message opens its menu while playback is paused", { tag: "@full" }, async ({ page }) => {
   await page.goto(RUNNING);
   await expect(round(page)).not.toBeEmpty();
   await page.emulateMedia({ reducedMotion: "no-preference" });
@@ -129,12 +129,12 @@ test("a travelling message opens its menu while playback is paused", async ({ pa
   await expect(page.getByRole("dialog").getByRole("button", { name: "Drop" })).toBeVisible();
 });
 
-test("the version store's quorum is counted among a key's copies", async ({ page }) => {
+test("the version store's quorum is counted among a key's copies", { tag: "@full" }, async ({ page }) => {
   await page.goto("./#scenario=version-store/sandbox&live=1");
   await expect(page.getByRole("region", { name: "Votes" })).toContainText("2 of a key’s 3");
 });
 
-test("the names of clients and weighted nodes contain their visible text", async ({ page }) => {
+test("the names of clients and weighted nodes contain their visible text", { tag: "@full" }, async ({ page }) => {
   const expectNames = async (view) => {
     await expect(node(page, "S1")).toHaveAccessibleName(/[23] votes/);
     await expect(page.locator(".pic-field").getByRole("button", { name: /^client/ }).first()).toBeVisible();

@@ -18,7 +18,7 @@ async function drag(page, from, to) {
   await page.mouse.up();
 }
 
-test("the catalogue asks, a row plays its run, and the advice mends two sites", async ({ page }) => {
+test("the catalogue asks, a row plays its run, and the advice mends two sites", { tag: "@full" }, async ({ page }) => {
   await page.goto("./#scenario=raft/in-both");
   await gallery(page, "Will my cluster survive?");
   await expect(row(page, "Frankfurt")).toContainText("stops");
@@ -37,7 +37,7 @@ test("the catalogue asks, a row plays its run, and the advice mends two sites", 
   await expect(row(page, "Frankfurt")).toContainText("keeps writing");
 });
 
-test("the table follows a node that is dragged to another site", async ({ page }) => {
+test("the table follows a node that is dragged to another site", { tag: "@full" }, async ({ page }) => {
   await page.goto("./#scenario=cluster/two-sites");
   await unfold(page);
   await expect(row(page, "Amsterdam")).toContainText("keeps writing");
@@ -47,7 +47,7 @@ test("the table follows a node that is dragged to another site", async ({ page }
   await expect(row(page, "Amsterdam")).toContainText("keeps writing");
 });
 
-test("a pasted file is asked for its sites, and its addresses get into no link", async ({ page }) => {
+test("a pasted file is asked for its sites, and its addresses get into no link", { tag: "@full" }, async ({ page }) => {
   await page.setViewportSize({ width: 1366, height: 660 });
   await page.goto("./#scenario=cluster/two-sites");
   await button(page, "Paste your own").click();
@@ -70,7 +70,7 @@ test("a pasted file is asked for its sites, and its addresses get into no link",
   expect([document.includes('"zookeeper"'), document.includes("10.20")]).toEqual([true, false]);
 });
 
-test("a typed address gets into no link, and names the same host again", async ({ page }) => {
+test("a typed address gets into no link, and names the same host again", { tag: "@full" }, async ({ page }) => {
   const nodes = [{ name: "a", host: "10.20.30.1" }, { name: "b" }, { name: "c" }, { name: "k", arbiter: true }];
   await page.goto("./#scenario=cluster/two-sites");
   await button(page, "Paste your own").click();
@@ -106,7 +106,7 @@ test("a row of validators opens a run of Tendermint", async ({ page }) => {
   await expect(page.locator(".pic-field .sc-stake").first()).toBeVisible();
 });
 
-test("a pasted sentinel.conf loses a write, and the advice shortens the window", async ({ page }) => {
+test("a pasted sentinel.conf loses a write, and the advice shortens the window", { tag: "@full" }, async ({ page }) => {
   await page.goto("./#scenario=cluster/two-sites");
   await button(page, "Paste your own").click();
   await page.getByLabel("Your configuration").fill("sentinel monitor shop 10.20.30.1 6379 2\nsentinel auth-pass shop secret");
@@ -126,7 +126,7 @@ test("a pasted sentinel.conf loses a write, and the advice shortens the window",
   await check(page, "the comparison of two settings");
 });
 
-test("a pasted topic opens on its table, and its form speaks of a controller", async ({ page }) => {
+test("a pasted topic opens on its table, and its form speaks of a controller", { tag: "@full" }, async ({ page }) => {
   await page.goto("./#scenario=cluster/two-sites");
   await button(page, "Paste your own").click();
   await page.getByLabel("Your configuration").fill([
@@ -139,7 +139,7 @@ test("a pasted topic opens on its table, and its form speaks of a controller", a
   await expect(table(page).getByLabel("controller: Role").locator("option")).toHaveText(["broker", "controller"]);
 });
 
-test("an embedded cluster shows its title, and folds all but its weakest rows", async ({ page }) => {
+test("an embedded cluster shows its title, and folds all but its weakest rows", { tag: "@full" }, async ({ page }) => {
   const nodes = ["a", "a", "b", "b", "c"].map((zone, index) => ({ name: `consul-${index}`, site: `zone-${zone}` }));
   await page.setViewportSize({ width: 358, height: 700 });
   await page.goto(`./?embed#json=${encodeURIComponent(JSON.stringify({ title: "Three zones", system: "consul", nodes }))}&open=watch`);
@@ -167,7 +167,7 @@ test("files that are dropped together describe one cluster", { tag: "@smoke" }, 
   await addressWith(page, ({ cluster }) => cluster?.options?.["min-replicas-to-write"] === 2);
 });
 
-test("an assumption survives a reload and an embed, until it is confirmed", async ({ page }) => {
+test("an assumption survives a reload and an embed, until it is confirmed", { tag: "@full" }, async ({ page }) => {
   const cluster = { system: "etcd", nodes: ["a", "b", "c"].map((name) => ({ name })), assumptions: ["unused:knob"] };
   await page.goto("./#scenario=cluster/two-sites");
   await expect(row(page, "Frankfurt")).toBeVisible();
@@ -187,7 +187,7 @@ test("an assumption survives a reload and an embed, until it is confirmed", asyn
   await expect(row(page, "any 1 node").locator(".good")).toContainText("keeps writing");
 });
 
-test("the weakest row comes first, and the table fits a laptop", async ({ page }) => {
+test("the weakest row comes first, and the table fits a laptop", { tag: "@full" }, async ({ page }) => {
   await page.setViewportSize({ width: 1366, height: 660 });
   await page.goto("./#scenario=cluster/two-sites");
   await expect(page.locator(".survive-table button").first()).toContainText(/^Frankfurt.*stops/);
@@ -196,7 +196,7 @@ test("the weakest row comes first, and the table fits a laptop", async ({ page }
   await expect(table(page).getByRole("link")).toHaveAttribute("href", /^https:\/\/etcd\.io\//);
 });
 
-test("opened files complement the pasted text", async ({ page }) => {
+test("opened files complement the pasted text", { tag: "@full" }, async ({ page }) => {
   await page.goto("./#scenario=cluster/two-sites");
   await button(page, "Paste your own").click();
   await page.getByLabel("Your configuration").fill("sentinel monitor shop 10.20.30.1 6379 2");
@@ -204,7 +204,7 @@ test("opened files complement the pasted text", async ({ page }) => {
   await addressWith(page, ({ cluster }) => cluster?.options?.quorum === 2 && cluster.options["min-replicas-to-write"] === 1);
 });
 
-test("the name of each pasted address is shown, but not stored", async ({ page }) => {
+test("the name of each pasted address is shown, but not stored", { tag: "@full" }, async ({ page }) => {
   await page.goto("./#scenario=cluster/two-sites");
   await button(page, "Paste your own").click();
   await page.getByLabel("Your configuration").fill([1, 2, 3].map((id) => `server.${id}=10.20.30.${id}:2888:3888`).join("\n"));

@@ -11,7 +11,7 @@ const strip = (page) => page.getByRole("slider", { name: "What if?" });
 const row = (page, name) => page.getByRole("img", { name: new RegExp(`^${name}: `) });
 const phone = (height) => ({ hasTouch: true, isMobile: true, viewport: { width: 390, height } });
 
-test("a setting is answered with its gain and its cost, and a link opens on all of that", async ({ page, visitor }) => {
+test("a setting is answered with its gain and its cost, and a link opens on all of that", { tag: "@full" }, async ({ page, visitor }) => {
   await openToChange(page, "./#scenario=kafka/last-replica");
   await expect(row(page, "Requests"), "a question is still ahead").not.toHaveAccessibleName(/lost/);
   await page.getByRole("button", { name: "Increase min.insync.replicas" }).click();
@@ -41,7 +41,7 @@ test("a setting is answered with its gain and its cost, and a link opens on all 
   await expect(table(other)).toHaveCount(0);
 });
 
-test("the deciding round is shown for both runs, and opens in the Sequence view", async ({ page }) => {
+test("the deciding round is shown for both runs, and opens in the Sequence view", { tag: "@full" }, async ({ page }) => {
   await openToChange(page);
   for (let votes = 1; votes < 4; votes += 1) await votesOf(page, "S1").press("ArrowRight");
   const round = page.getByRole("button", { name: /^Election, term 2/, disabled: false });
@@ -52,7 +52,7 @@ test("the deciding round is shown for both runs, and opens in the Sequence view"
   await expect(page.locator(".sq-view").getByText("Election, term 2").first()).toBeInViewport();
 });
 
-test("an edit of timing is named, and answered by two time bars on one scale", async ({ page }) => {
+test("an edit of timing is named, and answered by two time bars on one scale", { tag: "@full" }, async ({ page }) => {
   const edited = { version: 1, protocol: "raft", weights: [3, 2, 1, 1, 1], thresholds: { commit: 4 }, seed: 269, duration: 2400, clients: [{ think: 80 }] };
   await page.goto(`./${linkTo({ ...edited, faults: [{ crash: "S1", from: 1010, until: 1600 }], settings: { election: [500, 600] } })}&original=raft/leader-crash&open=watch`);
   await expect(page.getByRole("status").filter({ hasText: "You changed the setting “Election timeout”." })).toBeVisible();
@@ -83,7 +83,7 @@ test("somebody else's edits do not replace stored ones", { tag: "@full" }, async
   expect((await kept(page)).weights).toEqual([1, 2, 1, 1, 1]);
 });
 
-test("a weight stops at one where zero would recast the node", async ({ page }) => {
+test("a weight stops at one where zero would recast the node", { tag: "@full" }, async ({ page }) => {
   await openToChange(page, "./#scenario=majority-lock/two-clients");
   await page.getByRole("button", { name: "Remove a vote from L2" }).click();
   await expect(page.getByRole("alert")).toContainText("L2 must keep at least one vote");
@@ -120,7 +120,7 @@ test("thousands of requests are a few elements", { tag: "@full" }, async ({ page
   expect(await row(page, "Requests").locator("*").count()).toBeLessThan(200);
 });
 
-test("a vertical swipe over an embedded story scrolls the page around it", async ({ visitor, baseURL }) => {
+test("a vertical swipe over an embedded story scrolls the page around it", { tag: "@full" }, async ({ visitor, baseURL }) => {
   const page = await visitor(phone(844));
   const body = `<!DOCTYPE html><meta name="viewport" content="width=device-width"><body style="margin: 0; height: 4000px">
     <iframe width="380" height="800" src="./?embed#scenario=raft/in-both&open=watch"></iframe>`;

@@ -8,7 +8,7 @@ const expectRange = (page, text) => expect(strip(page)).toHaveAttribute("aria-va
 const sentence = (page) => page.getByRole("heading", { level: 2 });
 const start = (page) => page.getByRole("slider", { name: "Crash of S1: start" });
 
-test("the crash of the first story is dragged to where a write arrives but times out", async ({ page }) => {
+test("the crash of the first story is dragged to where a write arrives but times out", { tag: "@full" }, async ({ page }) => {
   const before = await openToChange(page);
   await button(page, "Try other values").click();
   const [x, y] = await middleOf(start(page).locator(".fault-edge"));
@@ -54,7 +54,7 @@ test("a finger moves the crash on a phone", { tag: "@full" }, async ({ visitor }
   await expect(sentence(page)).toHaveText("Write “c” times out and needs a retry.");
 });
 
-test("in the workbench, a press on the strip moves a fault to where it does no harm", async ({ page }) => {
+test("in the workbench, a press on the strip moves a fault to where it does no harm", { tag: "@full" }, async ({ page }) => {
   const before = await open(page, "./#scenario=paxos/unsafe-thresholds");
   await faults(page).first().focus();
   await expectRange(page, /“Chosen value is stable” is violated$/);

@@ -29,7 +29,7 @@ async function failOver(page) {
   await expect(button(page, "Play")).toBeVisible();
 }
 
-test("an outage is drawn to scale, has the same length on the timeline, and is compared with other runs", async ({ page }) => {
+test("an outage is drawn to scale, has the same length on the timeline, and is compared with other runs", { tag: "@full" }, async ({ page }) => {
   await page.goto(FAILOVER);
   await expect(bar(page)).toContainText(/^The outage lasted 240 ms\. The next write was acknowledged 162 ms later\. In 30 other runs: \d+ ms to \d+ ms\./);
   await expect(page.getByRole("img", { name: /^Cluster:/ })).toHaveAccessibleName(/outage: .* · 240 ms/);
@@ -41,13 +41,13 @@ test("an outage is drawn to scale, has the same length on the timeline, and is c
   await check(page, "the time bar");
 });
 
-test("the bar shows nothing after the playhead", async ({ page }) => {
+test("the bar shows nothing after the playhead", { tag: "@full" }, async ({ page }) => {
   await page.goto("./#scenario=raft/leader-crash&t=1100");
   await expect(bar(page)).toContainText(/^The outage has not ended after \d+ ms\./);
   await expect(parts(page)).toHaveCount(1);
 });
 
-test("the outage stays until the next action, and nothing moves", async ({ page }) => {
+test("the outage stays until the next action, and nothing moves", { tag: "@full" }, async ({ page }) => {
   await failOver(page);
   const boxes = () => Promise.all([bar(page), page.locator(".pic-field"), button(page, "Replay")].map((one) => one.boundingBox()));
   const before = await boxes();
@@ -57,7 +57,7 @@ test("the outage stays until the next action, and nothing moves", async ({ page 
   expect(await boxes()).toEqual(before);
 });
 
-test("a part goes to its moment, and Replay shows the quorum and returns", async ({ page }) => {
+test("a part goes to its moment, and Replay shows the quorum and returns", { tag: "@full" }, async ({ page }) => {
   await failOver(page);
   await expect(bar(page)).toContainText("In 30 other runs");
   const [text, present] = [await bar(page).textContent(), await now(page)];
@@ -74,7 +74,7 @@ test("a part goes to its moment, and Replay shows the quorum and returns", async
   await expect(bar(page)).toHaveText(text);
 });
 
-test("writes and outages are selected on the timeline, without moving the playhead", async ({ page }) => {
+test("writes and outages are selected on the timeline, without moving the playhead", { tag: "@full" }, async ({ page }) => {
   await page.goto(FAILOVER);
   await targets(page).getByRole("option").first().click();
   await expect(bar(page)).toContainText(/^Write “a” took/);
@@ -97,7 +97,7 @@ test("a phone lists the parts as text, and selects by touch", async ({ visitor }
   await expect(parts(page).nth(1)).toHaveAttribute("aria-current", "true");
 });
 
-test("embeds and runs without writes keep no room for a bar", async ({ page }) => {
+test("embeds and runs without writes keep no room for a bar", { tag: "@full" }, async ({ page }) => {
   for (const address of ["./?embed#scenario=raft/leader-crash&open=watch", `./${linkTo({ version: 1, protocol: "average", clients: [] })}&open=watch`]) {
     await page.goto(address);
     await traceOf(page);
@@ -106,7 +106,7 @@ test("embeds and runs without writes keep no room for a bar", async ({ page }) =
   }
 });
 
-test("the bar gives no hint while a question is open", async ({ page }) => {
+test("the bar gives no hint while a question is open", { tag: "@full" }, async ({ page }) => {
   await page.goto("./#scenario=multi-paxos/new-leader&t=180");
   await expect(page.locator(".time-parts button").first()).toBeAttached();
   await expect(bar(page)).toBeHidden();

@@ -13,7 +13,7 @@ async function zoomed(page) {
   await expect(shown(page)).toHaveAttribute("aria-valuemax", "59062.5");
 }
 
-test("keys move the part that is shown anywhere, and the playhead stays", async ({ page }) => {
+test("keys move the part that is shown anywhere, and the playhead stays", { tag: "@full" }, async ({ page }) => {
   await zoomed(page);
   await expect(back(page)).toHaveCount(0);
   await shown(page).press("End");
