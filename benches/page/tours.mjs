@@ -118,7 +118,7 @@ const LOOKS = {
 export const ORDINARY = {
   "first visit": {
     open: (page) => page.goto(runs.HOME).then(() => rest(page)),
-    tour: (page) => click(page, "Tour"),
+    tour: (page) => click(page, "Learn in 8 levels"),
     workbench: (page) => key(page, "2"),
     gallery: dialog("Scenarios"),
     "search the gallery": dialog("Scenarios", type(".gallery-search input", "e")),

@@ -167,7 +167,8 @@ fn smoke_verify_tells_each_broken_claim_in_a_line() {
 
 #[test]
 fn smoke_a_class_is_graded_in_a_line_a_person() {
-    let (id, lesson) = first();
+    let lesson = &Scenario { id: String::new(), ..crate::support::session::tour_with_goals() };
+    let id = &file("three-goals.json", &quorate::scenario::to_json(lesson));
     let links: Vec<String> =
         lesson.goals().map(|(_, goal)| to_link(&lesson.solved(goal).expect("a scenario"), None)).collect();
     let base = "https://example.org/quorate/";

@@ -185,7 +185,7 @@ fn a_hold_that_is_dragged_gets_an_end_and_keeps_its_start() {
 
 #[test]
 fn a_reached_goal_shows_the_moment_that_proves_it() {
-    let lesson = find("raft/in-both").expect("a scenario of the gallery");
+    let lesson = crate::support::session::tour_with_goals();
     let (mut session, (beat, _)) =
         (Session::new(lesson.clone(), None), lesson.goals().last().expect("a goal"));
     act(&mut session, 0, |_| Vec::<Edit>::new());

@@ -2,7 +2,7 @@
 
 use crate::support::session::Apply;
 use quorate::catalogue::find;
-use quorate::scenario::{Goal, Scenario, Solution, from_json, from_link, schema, to_link};
+use quorate::scenario::{Goal, Scenario, from_json, from_link, schema, to_link};
 use quorate::session::{Session, SetupEdit};
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
@@ -180,14 +180,7 @@ fn both_runs_of_a_fork_have_every_field() {
 
 #[test]
 fn smoke_a_field_is_only_words_or_else_changes_the_run_and_is_noticed_by_a_goal() {
-    let goal = Goal {
-        claims: Vec::new(),
-        grade: 1,
-        hint: Default::default(),
-        secret: false,
-        solution: Solution::default(),
-        why: Default::default(),
-    };
+    let goal = Goal::default();
     for Sample { field, without, with } in samples() {
         let changed = differing(&without, &with);
         let is_said = changed.iter().all(|member| SAID.contains(member));

@@ -186,6 +186,8 @@ fn claimed(scenario: &Scenario) -> impl Iterator<Item = &'static PropertySpec> {
         | EventPattern::Decided { .. }
         | EventPattern::Fault { .. }
         | EventPattern::Hand(_)
+        | EventPattern::Outage(_)
+        | EventPattern::SlowWrite(_)
         | EventPattern::Answered { .. } => None,
     })
 }

@@ -34,10 +34,10 @@ fn each_checked_property_is_offered_by_name() {
 
 #[test]
 fn violating_another_property_earns_no_point() {
-    let story = find("raft/in-both").expect("a scenario");
+    let story = crate::support::session::tour_with_goals();
     let is_election_safety =
         |claim: &Claim| claim.what.property().is_some_and(|it| it.id == "election-safety");
-    let named = offered(story).1.into_iter().find(is_election_safety).expect("a condition");
+    let named = offered(&story).1.into_iter().find(is_election_safety).expect("a condition");
     let (step, goal) = story.goals().last().expect("a goal");
     for (id, has_two_leaders) in [("raft/two-leaders", true), ("raft/votes-without-log", false)] {
         let mut lesson = find(id).expect("a scenario").clone();

@@ -90,7 +90,7 @@ fn a_pinned_threshold_stays_also_where_it_is_a_majority_by_chance_and_in_a_link(
 #[test]
 fn a_written_threshold_is_pinned_and_so_is_every_one_in_a_goal_or_where_only_weights_may_change() {
     let written = from_json(r#"{"version": 1, "protocol": "raft", "thresholds": {"commit": 3}}"#);
-    let (mut in_goal, mut embedded) = (in_both(), in_both());
+    let (mut in_goal, mut embedded) = (told(&crate::support::session::tour_with_goals()), in_both());
     in_goal.apply(Lesson::Try(9));
     embedded.allow(vec!["weights"]);
     for (mut session, thresholds) in
@@ -225,7 +225,7 @@ fn the_pins_of_a_fork_are_undone_and_linked_with_their_side() {
 #[test]
 fn a_swipe_that_reaches_a_goal_is_played_first() {
     let swiped = || {
-        let mut session = in_both();
+        let mut session = told(&crate::support::session::tour_with_goals());
         session.apply(Playback::SeekPast(Time::ms(800)));
         session.apply(Lesson::Try(8));
         for edit in session.edits_to_partition([NodeId(1), NodeId(2)].into_iter().collect()) {
@@ -257,7 +257,8 @@ fn a_swipe_that_reaches_a_goal_is_played_first() {
 
 #[test]
 fn every_first_story_ends_with_a_goal_for_the_votes_or_a_fault() {
-    for scenario in GalleryTour::Start.scenarios() {
+    // Raft's leads to the levels instead.
+    for scenario in GalleryTour::Start.scenarios().into_iter().filter(|own| own.next != "levels/1") {
         let (beat, goal) = scenario.goals().last().expect("a goal");
         // Without quorums, the deciding setting stands in the place of the votes, and a lossy network puts it to the test.
         let has_setting = scenario.thresholds.is_empty() && scenario.entry.deciding.is_some();

@@ -9,7 +9,7 @@ use crate::platform::dom;
 use crate::script::homework;
 use crate::words::{format_number, localize};
 use quorate::model::Lang;
-use quorate::scenario::{STUDENT_NAME_MAX, Scenario, to_link};
+use quorate::scenario::{STUDENT_NAME_MAX, Scenario, level_id, levels_lesson, read, to_link};
 use quorate::session::{Lesson, Open};
 use std::rc::Rc;
 use web_sys::HtmlInputElement;
@@ -46,6 +46,14 @@ pub(super) fn HandInDialogBody(props: &ClassDialogProps) -> Html {
         return html! { <div class="share">{ lead }{ render_code_submission(host, &work, lang) }</div> };
     }
     let Some((work, is_reported)) = work_tracker::current_work(host) else { return name() };
+    let (handout, work, linked) = match handout.is_levels_handout().then(levels_lesson).flatten() {
+        // The link opens the first level, whose story steps have the same indices among all levels.
+        Some(all) => {
+            let first = read(&level_id(0)).map(|first| Rc::new(handout.level_for_same_reader(first)));
+            (Rc::new(all), work_tracker::work_on_levels(host), first.unwrap_or_else(|| Rc::clone(&handout)))
+        }
+        None => (Rc::clone(&handout), work, Rc::clone(&handout)),
+    };
     let unanswered = |step| if work.is_skipped(step) { words::SKIPPED } else { words::UNANSWERED };
     let questions = handout.questions().map(|(step, _)| (step, [unanswered(step), words::ANSWERED]));
     let goals = handout.goals().map(|(step, _)| (step, [words::UNREACHED, words::REACHED]));
@@ -55,7 +63,7 @@ pub(super) fn HandInDialogBody(props: &ClassDialogProps) -> Html {
         let is_done = work.is_done(step) && !work.is_skipped(step);
         let question = handout.questions().find(|(own, _)| *own == step);
         let answer = question.and_then(|(_, question)| question.answers.get(work.first_answer(step)?));
-        let attempt = work.attempt_scenario(&handout, step).filter(|_| is_own);
+        let attempt = work.attempt_scenario(&handout, step).filter(|_| is_own && !linked.is_levels_handout());
         // A tick beside a wrong answer would read as “correct”.
         let is_wrong = answer.is_some_and(|(_, is_right)| !is_right);
         let state = if is_wrong { words::INCORRECT } else { states[usize::from(is_done)] };
@@ -91,7 +99,7 @@ pub(super) fn HandInDialogBody(props: &ClassDialogProps) -> Html {
             } else if is_reported {
                 <p>{ localize(words::REPORTED, lang, &[("score", &format_number(work.score(&handout).round(), 0))]) }</p>
             } else {
-                <CopyBox label={words::YOUR_LINK} text={format!("{}{}", dom::base_url(), work.link(&handout))} {lang} lines=2 />
+                <CopyBox label={words::YOUR_LINK} text={format!("{}{}", dom::base_url(), work.link(&linked))} {lang} lines=2 />
                 <p class="hint">{ words::YOUR_LINK_HELP.get(lang) }</p>
             }
         </div>

@@ -10,7 +10,7 @@ use crate::lesson::{UnfinishedLessonWarning, use_story_validation};
 use crate::platform::{dom, files};
 use crate::words::{NO_PAGE, SAVE_PAGE};
 use quorate::class::assigned_exercise;
-use quorate::scenario::to_link;
+use quorate::scenario::{level_id, read, to_link};
 use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;
 use web_sys::HtmlInputElement;
@@ -20,10 +20,13 @@ use yew::prelude::*;
 pub(super) fn HandOutDialogBody(props: &ClassDialogProps) -> Html {
     let (host, lang) = (&props.panel.host, props.panel.lang);
     let varies = use_state(|| false);
+    let is_level = host.read(|session| current_lesson(session).level_index().is_some());
+    let wants_all_levels = use_state(|| true);
+    let is_path = is_level && *wants_all_levels;
     let id = use_memo((), |()| format!("{:08x}", (js_sys::Math::random() * f64::from(u32::MAX)) as u32));
     let link_and_handout = use_memo(
-        (ByAddress(host.read(current_lesson)), *varies, lang),
-        |(ByAddress(lesson), varies, lang)| {
+        (ByAddress(host.read(current_lesson)), *varies, is_path, lang),
+        |(ByAddress(lesson), varies, is_path, lang)| {
             // Hand out the skeleton, because the code in the editor may be the teacher's solution.
             let handout = match assigned_exercise(lesson) {
                 Some(exercise) => {
@@ -31,7 +34,10 @@ pub(super) fn HandOutDialogBody(props: &ClassDialogProps) -> Html {
                     copy.handout.get_or_insert_default().id.clone_from(&id);
                     copy
                 }
-                None => lesson.handed_out(*varies),
+                None => match is_path.then(|| read(&level_id(0))).flatten() {
+                    Some(first) => first.handed_out_with_all_levels(),
+                    None => lesson.handed_out(*varies),
+                },
             };
             (to_link(&handout, None), handout)
         },
@@ -81,19 +87,22 @@ pub(super) fn HandOutDialogBody(props: &ClassDialogProps) -> Html {
         <div class="share">
             <p class="lead">{ if is_exercise { words::EXERCISE_LEAD } else { words::HAND_OUT_LEAD }.get(lang) }</p>
             <UnfinishedLessonWarning panel={props.panel.clone()} found={findings.first_unfinished_step()} is_checking={findings.is_checking()} on_go={props.on_close.clone()} />
-            if !is_exercise {
+            if is_level {
+                <Toggle label={words::ALL_LEVELS.get(lang)} on={is_path} on_switch={move |on| wants_all_levels.set(on)} />
+            }
+            if !is_exercise && !is_path {
                 <Toggle label={words::VARIES.get(lang)} help={words::VARIES_HELP.get(lang)} on={*varies} {on_switch} />
             }
             <CopyBox label={words::THEIR_LINK} text={format!("{}{}", dom::base_url(), link_and_handout.0)} {lang} lines=2 />
             if dom::has_standalone_page() {
                 <div class="buttons">
-                    if !is_exercise {
+                    if !is_exercise && !is_path {
                         <button class="btn" type="button" onclick={as_package}>{ icon(Icon::Download) }{ words::SAVE_SCORM.get(lang) }</button>
                     }
                     <button class="btn" type="button" onclick={as_page}>{ icon(Icon::Download) }{ SAVE_PAGE.get(lang) }</button>
                 </div>
             }
-            if !is_exercise {
+            if !is_exercise && !is_path {
                 <p class="hint">{ if dom::has_standalone_page() { words::SCORM_HELP } else { words::NO_SCORM }.get(lang) }</p>
             }
             <h3>{ words::GRADES.get(lang) }</h3>

@@ -21,7 +21,7 @@ use quorate::scenario::Scenario;
 use quorate::session::Session;
 pub(crate) use sign_in::handle_owner_change;
 use std::rc::Rc;
-pub(crate) use work_tracker::track_progress;
+pub(crate) use work_tracker::{track_progress, work_on_levels};
 use yew::prelude::*;
 
 /// Returns the open lesson. During an attempt at a goal, this is the original lesson that defines the goal.

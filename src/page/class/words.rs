@@ -52,6 +52,7 @@ crate::words::words! {
     SAVE_CSV: "Save as CSV";
     STUDENT: "Student";
     POINTS: "Points (max {all})";
+    ALL_LEVELS: "Hand out all eight levels";
     GOAL: "Goal {n}";
     QUESTION: "Question {n}";
     IDENTICAL: "Identical";

@@ -11,7 +11,7 @@ use crate::script::homework;
 use crate::words::localize;
 use quorate::class::StudentWork;
 use quorate::model::Lang;
-use quorate::scenario::Scenario;
+use quorate::scenario::{LEVEL_COUNT, Scenario, level_id};
 use quorate::session::{QuestionResponse, Session};
 use std::cell::RefCell;
 use std::rc::{Rc, Weak};
@@ -21,8 +21,9 @@ struct WorkTracker {
     handout: Rc<Scenario>,
     storage_key: String,
     work: StudentWork,
-    /// The scenario of the student's most recently recorded attempt at a lesson goal.
-    last_attempt: Weak<Scenario>,
+    /// The scenario of the student's most recently recorded attempt at a lesson goal, and whether it was a success.
+    /// Attacks make it one without changing the scenario.
+    last_attempt: (Weak<Scenario>, bool),
     /// Whether the learning platform rejected the last report of the student's work and score.
     is_report_rejected: bool,
     /// Whether the latest work could be saved neither in a learning platform nor in the browser.
@@ -46,7 +47,24 @@ pub(super) fn current_work(host: &Host) -> Option<(StudentWork, bool)> {
     let tracker = state.work_tracker.borrow();
     tracker
         .as_ref()
+        .filter(|tracker| host.read(|session| tracker.handout.handout == session.opened().handout))
         .map(|tracker| (tracker.merged_with_stored(), !tracker.is_report_rejected && Lms::find().is_some()))
+}
+
+/// Returns the work on all levels of the student whose handout of a level is open.
+pub(crate) fn work_on_levels(host: &Host) -> StudentWork {
+    let open = host.read(|session| Rc::clone(session.opened()));
+    let (mut all, mut level) = (StudentWork::new(&open), Scenario::clone(&open));
+    for index in (0..LEVEL_COUNT).filter(|_| student::is_own_handout_open(host)) {
+        // The key depends only on the level's name and the student's.
+        level.handout.get_or_insert_default().id = level_id(index);
+        let stored = storage::load_student_work(&StudentWork::key(&level));
+        stored.and_then(|text| StudentWork::unpacked(&text)).inspect(|work| all.merge_level(index, work));
+    }
+    if let Some(((work, _), index)) = current_work(host).zip(open.level_index()) {
+        all.merge_level(index, &work);
+    }
+    all
 }
 
 /// Whether the latest work on the open handout could not be saved.
@@ -134,7 +152,7 @@ impl WorkTracker {
             handout,
             storage_key,
             work,
-            last_attempt: Weak::new(),
+            last_attempt: Default::default(),
             is_report_rejected: false,
             is_unsaved: false,
             is_own_work,
@@ -184,9 +202,10 @@ impl WorkTracker {
             );
         }
         let copy = session.scenario();
-        if let Some((_, trial)) = session.trial().filter(|_| !self.last_attempt.ptr_eq(&Rc::downgrade(copy)))
+        if let Some((_, trial)) = session.trial()
+            && (self.last_attempt.0.as_ptr(), self.last_attempt.1) != (Rc::as_ptr(copy), trial.is_reached())
         {
-            self.last_attempt = Rc::downgrade(copy);
+            self.last_attempt = (Rc::downgrade(copy), trial.is_reached());
             self.work.attempt(&lesson, trial.step, copy, trial.is_reached());
         }
     }

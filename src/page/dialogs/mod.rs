@@ -6,6 +6,7 @@ pub(crate) mod explore;
 pub(crate) mod find;
 pub(crate) mod gallery;
 pub(crate) mod history_check;
+pub(crate) mod levels;
 pub(crate) mod search;
 pub(crate) mod share;
 pub(crate) mod steps;

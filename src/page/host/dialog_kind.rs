@@ -18,6 +18,10 @@ pub(crate) enum DialogKind {
     FaultTolerance,
     /// One of the classroom dialogs.
     Classroom(ClassroomDialog),
+    /// The path of levels, which opens on the stage with the tour or with the level to resume.
+    Levels,
+    /// The last screen of the path of levels.
+    LevelsRecap,
     /// The list of keyboard shortcuts.
     KeyboardShortcuts,
     /// A search that runs in the background.

@@ -76,6 +76,8 @@ pub(super) fn GoalEditor(props: &GoalEditorProps) -> Html {
         fields.map(|field| (field, needed.contains(&field))).collect()
     });
     let Some(goal) = goal else { return html! { <div /> } };
+    // Attacks and choices are written in the file, and the solution must not set their fields.
+    let is_solution_fixed = goal.attacks.is_some() || !goal.choices.is_empty();
     let hint = {
         let host = host.clone();
         Callback::from(move |(words, gesture): (LocalizedText, u32)| {
@@ -93,7 +95,7 @@ pub(super) fn GoalEditor(props: &GoalEditorProps) -> Html {
         });
         html! {
             <li key={field}>
-                <label><input type="checkbox" checked={is_allowed} disabled={is_needed} {onchange} />{ field_label(field, lang) }</label>
+                <label><input type="checkbox" checked={is_allowed} disabled={is_needed || is_solution_fixed} {onchange} />{ field_label(field, lang) }</label>
             </li>
         }
     });
@@ -117,7 +119,7 @@ pub(super) fn GoalEditor(props: &GoalEditorProps) -> Html {
     html! {
         <>
             <GoalConditionList panel={props.panel.clone()} {place} goal={goal.clone()} />
-            <button id={record::RECORD_BUTTON_ID} class="btn" type="button" disabled={goal.claims.is_empty()} onclick={begin}>{ record.get(lang) }</button>
+            <button id={record::RECORD_BUTTON_ID} class="btn" type="button" disabled={goal.claims.is_empty() || is_solution_fixed} onclick={begin}>{ record.get(lang) }</button>
             <fieldset class="lesson-group lesson-may">
                 <legend>{ texts::TASK_MAY.get(lang) }</legend>
                 <ul>{ for fields }</ul>

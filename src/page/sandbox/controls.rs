@@ -1,10 +1,10 @@
 //! The menus and buttons that open or change a sandbox.
 
 use crate::controls::Picker;
-use crate::host::Host;
+use crate::host::{DialogKind, Host};
 use quorate::catalogue::{Entry, PROTOCOLS, Problem};
 use quorate::model::{CompactSort as _, Lang, Text, said};
-use quorate::scenario::Scenario;
+use quorate::scenario::{LEVELS_TOUR_ID, Scenario};
 use quorate::session::{Open, Sandbox, Session, StateEdit};
 use std::cell::Cell;
 use yew::prelude::*;
@@ -26,10 +26,17 @@ pub(crate) fn is_sandbox_open(session: &Session) -> bool {
     session.is_live() && session.interrupted_lesson().is_none()
 }
 
-/// Renders the button that plays the protocol's first story, if the sandbox is open. The protocol is assumed to have a
-/// story until its scenarios are loaded.
+/// Renders the button that plays the protocol's first story, if the sandbox is open. Raft's leads on to the levels. A
+/// protocol is assumed to have a story until its scenarios are loaded.
 pub(crate) fn render_tour_button(host: &Host, lang: Lang) -> Option<Html> {
     let entry = host.read(|session| is_sandbox_open(session).then(|| session.scenario().entry))?;
+    if LEVELS_TOUR_ID.split('/').next() == Some(entry.id) {
+        let name = crate::words::LEVELS_PATH.get(lang);
+        let onclick = host.show_dialog_on_click(DialogKind::Levels);
+        return Some(
+            html! { <button class="btn quiet" type="button" aria-label={name} title={name} {onclick}>{ text!("Levels").get(lang) }</button> },
+        );
+    }
     (!entry.is_fully_loaded() || !entry.scenarios.is_empty()).then(|| {
         let host = host.clone();
         let onclick = move |_| {

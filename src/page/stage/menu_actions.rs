@@ -49,7 +49,10 @@ impl<'a> MenuBuilder<'a> {
     }
 
     fn add_if_allowed(&mut self, field: &str, text: String, edit: Edit, is_destructive: bool) {
-        if self.session.may_edit(field) {
+        let is_offered =
+            |own: &FaultEdit| own.started_kind().is_none_or(|kind| self.session.may_add_fault(kind));
+        let faults = if let Edit::Faults(edits) = &edit { edits.as_slice() } else { &[] };
+        if self.session.may_edit(field) && faults.iter().all(is_offered) {
             self.actions.push(MenuAction {
                 text,
                 edit,

@@ -257,7 +257,11 @@ fn render_shutdown_buttons(host: &Host, place: &ContextMenuAnchor, node: NodeId,
         let lab = session.focused();
         let is_server = lab.layout().has_external_promotion && lab.run().inspect(node).log.is_some();
         let is_up = lab.frame().nodes[node.index()].health == Health::Up;
-        [session.may_edit("faults") && is_up, is_server, is_server && lab.scenario().entry.has_agent]
+        [
+            session.may_add_fault("crash") && !session.has_fault_limit() && is_up,
+            is_server,
+            is_server && lab.scenario().entry.has_agent,
+        ]
     });
     let crash = |shutdown| FaultKind::Crash { node, amnesia: false, shutdown };
     let all = [
@@ -278,7 +282,10 @@ fn render_shutdown_buttons(host: &Host, place: &ContextMenuAnchor, node: NodeId,
 
 /// Renders buttons that open the menus of a node's links, which the keyboard cannot reach in the diagram.
 fn render_link_buttons(host: &Host, place: &ContextMenuAnchor, node: NodeId, lang: Lang) -> Option<Html> {
-    let others = host.read(|session| session.may_edit("faults").then(|| session.run().neighbours(node)))?;
+    let others = host.read(|session| {
+        (session.may_add_fault("cut") || session.may_add_fault("slow"))
+            .then(|| session.run().neighbours(node))
+    })?;
     let others = Some(others.minus(NodeSet::only(node))).filter(|others| others.len() <= LISTED_LINKS_MAX)?;
     let buttons = others.iter().map(|other| {
         let onclick = place.on_switch_target.reform(move |_| TapTarget::Link(node, other));

@@ -299,15 +299,20 @@ fn current_caption(host: &Host, snapshot: &WatchSnapshot, lang: Lang) -> Caption
         });
         let why = why.as_ref().map(|why| why.get(lang)).filter(|why| !why.is_empty());
         let (text, small) = if trial.is_reached() && !snapshot.is_replaying_goal {
-            (super::goal::reached_message(trial).get(lang), why.unwrap_or(say))
+            (super::goal::reached_message(trial, lang), why.unwrap_or(say))
         } else {
-            (say, more)
+            (say.to_owned(), more)
         };
         caption = Caption {
-            text: host.mark_author_text(text),
+            text: host.mark_author_text(&text),
             small: host.mark_author_text(small),
             ..Caption::default()
         };
+        if let Some(defeat) = trial.attacks.as_ref().and_then(|report| report.defeat.as_ref()) {
+            (caption.text, caption.small) =
+                (defeat.headline.get(lang).into(), defeat.reason.get(lang).into());
+            caption.mood = view::CaptionKind::Broken;
+        }
     }
     if let Some(narration) = &snapshot.narration
         && let (Some(question), Some(answer)) = (&narration.ask, narration.answer)
@@ -337,6 +342,17 @@ fn next_lesson_action(host: &Host, next: &Scenario, lang: Lang) -> (String, Call
     )
 }
 
+/// Returns the label and the click handler of the button that follows the last goal of the last lesson.
+fn end_of_lesson_action(host: &Host, lang: Lang) -> (String, Callback<MouseEvent>) {
+    let (text, shown) = match host.read(|session| session.origin().level_index()) {
+        _ if host.is_embedded() => (words::GOAL_MORE, DialogKind::Gallery),
+        _ if host.read(is_handout) => (HAND_IN, DialogKind::Classroom(ClassroomDialog::HandIn)),
+        Some(_) => (words::LEVELS_RECAP, DialogKind::LevelsRecap),
+        None => (words::GOAL_MORE, DialogKind::Gallery),
+    };
+    (text.get(lang).to_owned(), host.show_dialog_on_click(shown))
+}
+
 /// Returns the label and the click handler of the main button, which is shown unless a question awaits an answer.
 fn primary_action(
     props: &StoryStatusProps,
@@ -350,6 +366,9 @@ fn primary_action(
     let is_over = !snapshot.playing && headlined.is_none() && host.read(is_lesson_over);
     if let Some(action) = sandbox::end_of_tour_action(host, lang).filter(|_| is_over) {
         return action;
+    }
+    if let Some(level) = next.filter(|next| is_over && next.level_index().is_some()) {
+        return next_lesson_action(host, level, lang);
     }
     match &snapshot.goal {
         None if snapshot.cluster_failure_verdict.is_some() || headlined.is_some() => {
@@ -371,17 +390,17 @@ fn primary_action(
         }
         None if snapshot.has_left_goal => button(words::GOAL_TRY, Playback::Tell(0)),
         _ if snapshot.playing => button(words::WATCH_NEXT, Playback::Tell(1)),
+        Some(trial) if !trial.is_reached() && trial.attacks.is_some() => {
+            (words::ATTACK.get(lang).to_owned(), host.perform_on_click(Lesson::Attack.into()))
+        }
         Some(trial) if !trial.is_reached() => button(words::WATCH_IT_HAPPEN, Playback::Replay),
-        Some(trial) if !trial.is_last => button(words::GOAL_ON, Playback::Tell(1)),
+        Some(trial) if !trial.is_last => {
+            let is_level = host.read(|session| session.origin().level_index().is_some());
+            button(if is_level { words::LEVEL_FIX } else { words::GOAL_ON }, Playback::Tell(1))
+        }
         Some(_) => match next {
             Some(next) => next_lesson_action(host, next, lang),
-            None => {
-                let (text, shown) = match host.read(is_handout) && !host.is_embedded() {
-                    true => (HAND_IN, DialogKind::Classroom(ClassroomDialog::HandIn)),
-                    false => (words::GOAL_MORE, DialogKind::Gallery),
-                };
-                (text.get(lang).to_owned(), host.show_dialog_on_click(shown))
-            }
+            None => end_of_lesson_action(host, lang),
         },
         None if snapshot.is_at_start => {
             let s = host.read(|session| session.telling_seconds(lang)).to_string();
@@ -406,13 +425,15 @@ fn secondary_buttons(
         sandbox::end_of_tour_action(host, lang)
             .or_else(|| next.map(|next| next_lesson_action(host, next, lang)))
     } else {
-        next.filter(|_| snapshot.goal.is_none()).map(|next| next_lesson_action(host, next, lang))
+        next.filter(|next| snapshot.goal.is_none() && (snapshot.playing || next.level_index().is_none()))
+            .map(|next| next_lesson_action(host, next, lang))
     };
     let on = on.map(|(text, onclick)| {
         html! { <button key="on" class="btn" type="button" {onclick}>{ text }</button> }
     });
-    // After reaching a goal, the reader can watch how it happens.
-    let replay = snapshot.goal.as_ref().filter(|trial| trial.is_reached() && !snapshot.playing).map(|_| {
+    // After reaching a goal or losing to an attack, the reader can watch how it happens.
+    let is_beaten = |trial: &GoalProgress| trial.attacks.as_ref().is_some_and(|own| own.defeat.is_some());
+    let replay = snapshot.goal.as_ref().filter(|trial| (trial.is_reached() || is_beaten(trial)) && !snapshot.playing).map(|_| {
         html! { <button key="replay" class="btn" type="button" onclick={host.perform_on_click(Playback::Replay.into())}>{ words::WATCH_IT_HAPPEN.get(lang) }</button> }
     });
     // During that replay, the main button steps to the next event, and this one continues the lesson.

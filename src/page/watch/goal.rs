@@ -1,18 +1,33 @@
 //! The card of a story's goal: its status, its hint, and feedback on the reader's attempt.
 
+use super::opponent::{render_choices, render_marks};
 use crate::host::mode::PageMode;
 use crate::host::student::{self, RecordedResult};
 use crate::host::{DialogKind, GoalProps, PanelProps, storage};
 use crate::words::{self, field_label, localize};
-use quorate::model::{Lang, Text};
+use quorate::model::Lang;
+use quorate::scenario::{CHOICE_FIELD, Goal, describe_fault_kind};
 use quorate::session::{GoalProgress, History, Lesson, Session};
+use std::rc::Rc;
 use yew::prelude::*;
 
 /// Returns a localised list of the scenario fields that the goal lets the user edit.
 pub(crate) fn describe_editable_fields(session: &Session, lang: Lang) -> String {
-    let fields = session.trial().into_iter().flat_map(|(goal, _)| goal.solution.fields());
-    let words: Vec<String> = fields.map(|field| field_label(field, lang)).collect();
-    words.join(lang.marks().list)
+    let Some((goal, _)) = session.trial() else { return String::new() };
+    let label = |field| match field {
+        CHOICE_FIELD => words::GOAL_CHOICES.get(lang).to_lowercase(),
+        "faults" => describe_fault_limits(goal, lang).unwrap_or_else(|| field_label(field, lang)),
+        _ => field_label(field, lang),
+    };
+    Vec::from_iter(goal.solution.fields().map(label)).join(lang.marks().list)
+}
+
+/// Says how many faults of which kinds the goal allows, or returns `None` if it allows any.
+fn describe_fault_limits(goal: &Goal, lang: Lang) -> Option<String> {
+    let kinds = goal.fault_kinds.iter().map(|kind| describe_fault_kind(kind).get(lang).to_owned());
+    let most = goal.fault_limit.map(|most| localize(words::GOAL_AT_MOST, lang, &[("n", &most.to_string())]));
+    let limits = Vec::from_iter(kinds.chain(most)).join(lang.marks().list);
+    (!limits.is_empty()).then(|| localize(words::GOAL_FAULTS, lang, &[("limits", &limits)]))
 }
 
 pub(crate) fn render_goal_card(props: GoalProps) -> Html {
@@ -49,16 +64,22 @@ fn GoalCard(props: &GoalProps) -> Html {
         2 => words::GRADE_2,
         3.. => words::GRADE_3,
     };
-    // While the attempt plays, the caption narrates its events, so the card shows the goal's text.
-    let is_told = host.read(|session| session.playback().playing) && !is_proving;
-    let sentence = is_told.then(|| html! { <p>{ host.format_author_text(trial.say.0.get(lang)) }</p> });
+    // While the attempt plays or is beaten, the caption is about its events, so the card shows the goal's text.
+    let is_told = host.read(|session| session.playback().playing) && !is_proving
+        || trial.attacks.as_ref().is_some_and(|report| report.defeat.is_some());
+    let more = trial.attacks.as_ref().map_or("", |_| trial.say.1.get(lang));
+    let sentence = is_told.then(|| html! { <p>{ host.format_author_text(trial.say.0.get(lang)) }{ lang.marks().space }{ host.format_author_text(more) }</p> });
     // How the attempt differs from the lesson, and what the goal still lacks.
-    let reply =
-        host.read(|session| session.reply(session.focus(), lang)).filter(|_| !is_proving).map(|reply| {
-            let obstacle = trial.obstacle.iter().map(|obstacle| obstacle.get(lang));
-            host.apply_names(&Vec::from_iter([reply.as_str()].into_iter().chain(obstacle)).join(" "))
-        });
-    let is_on_stage = |field: &str| ["weights", "thresholds", "faults", "by_hand", "script"].contains(&field);
+    let reply = host.read(|session| {
+        let is_tried = session.has_fault_limit() && !Rc::ptr_eq(session.origin(), session.scenario());
+        let reply = session.reply(session.focus(), lang);
+        let obstacle = trial.obstacle.as_ref().filter(|_| is_tried || reply.is_some());
+        let sentences = reply.as_deref().into_iter().chain(obstacle.map(|obstacle| obstacle.get(lang)));
+        Vec::from_iter(sentences.filter(|_| !is_proving)).join(" ")
+    });
+    let reply = (!reply.is_empty()).then(|| host.apply_names(&reply));
+    let is_on_stage =
+        |field: &str| ["weights", "thresholds", "faults", "by_hand", "script", CHOICE_FIELD].contains(&field);
     let details = (host.is_narrated() && !goal.solution.fields().all(is_on_stage)).then(|| {
         let fields = host.read(|session| describe_editable_fields(session, lang));
         let text = [words::GOAL_BENCH.get(lang), lang.marks().colon, &fields].concat();
@@ -83,7 +104,9 @@ fn GoalCard(props: &GoalProps) -> Html {
             <b role="status">{ head }</b>
             if !reached { <small class="goal-grade">{ grade.get(lang) }</small> }
             if !trial.is_reached() && was_reached { <small class="goal-grade">{ words::GOAL_BEFORE.get(lang) }</small> }
+            { for trial.attacks.iter().map(|report| render_marks(report, lang)) }
             { for sentence }
+            { render_choices(host, &goal, trial.choice, lang) }
             if !reached && hint.is_empty() { { for solve.clone() } }
             if !hint.is_empty() {
                 <details key={trial.step} id="hint" hidden={reached} ontoggle={|_| crate::platform::dom::scroll_into_view("hint")}>
@@ -105,6 +128,10 @@ fn GoalCard(props: &GoalProps) -> Html {
 
 /// Returns the heading for a completed lesson goal, which depends on whether the reader solved it or revealed the
 /// solution.
-pub(super) const fn reached_message(trial: &GoalProgress) -> Text {
-    if trial.is_shown { words::GOAL_SHOWN } else { words::GOAL_REACHED }
+pub(super) fn reached_message(trial: &GoalProgress, lang: Lang) -> String {
+    match &trial.attacks {
+        _ if trial.is_shown => words::GOAL_SHOWN.get(lang).to_owned(),
+        Some(report) => localize(words::ATTACKS_SURVIVED, lang, &[("all", &report.marks.len().to_string())]),
+        None => words::GOAL_REACHED.get(lang).to_owned(),
+    }
 }

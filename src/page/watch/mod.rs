@@ -3,6 +3,7 @@
 
 mod caption;
 mod goal;
+mod opponent;
 mod presenter_overlay;
 mod previous_answer;
 mod time_bar;
@@ -35,6 +36,8 @@ pub(crate) struct StagePanels {
     pub(crate) side: Option<Html>,
     /// What ends the column: the setup, a real cluster's table, or what a presented leader knows.
     pub(crate) column: Option<Html>,
+    /// What takes the place of the menus above the diagram.
+    pub(crate) menus: Option<Html>,
     /// The diagrams of the Details view, which can show two runs.
     pub(crate) diagrams: Option<Html>,
     /// Renders the timeline's tools and lanes.
@@ -102,7 +105,7 @@ pub(crate) fn Stage(StageProps { panel, column, mode, on_mode, panels }: &StageP
         session.opened().has_starting_state() && session.scenario().entry.starting_state_kind.is_some()
     };
     let diagrams = panels.diagrams.clone().unwrap_or_else(|| {
-        let menus = Some(sandbox::render_cluster_pickers(host, lang).unwrap_or_default());
+        let menus = Some(panels.menus.clone().or_else(|| sandbox::render_cluster_pickers(host, lang)).unwrap_or_default());
         html! { <ClusterDiagram key={mode.name()} host={host.clone()} version={panel.version} {lang} told=true {has_votes} {is_presented} {menus} /> }
     });
     let class = classes!(

@@ -70,7 +70,6 @@ super::words! {
     GALLERY_FOUND_N: "{n} found";
     GALLERY_NEAREST: "Quorate simulates models of protocols. The closest match for {system} is “{title}”.";
     GALLERY_DIFFERS: "See the differences";
-    PATH_START: "Start here";
     PATH_BREAK: "Break it";
     PATH_BREAK_TEXT: "Node weights, clock errors or partitions can cause a violation even when the code is correct.";
     PATH_FAMOUS: "Famous bugs";

@@ -31,6 +31,14 @@ pub fn original_lesson(link: &str, stored: Option<Scenario>) -> Option<Scenario>
     Some(edition().unwrap_or(lesson))
 }
 
+/// Returns the newest edition of a gallery lesson that has the goal which `link` opens, if today's edition lacks it.
+#[must_use]
+pub fn edition_with_goal(link: &str, lesson: &Scenario) -> Option<Scenario> {
+    let wanted: usize = link_param(link, "scenario").and(link_param(link, "goal"))?.parse().ok()?;
+    let has_goal = |edition: &Scenario| edition.goals().any(|(story_step, _)| story_step == wanted);
+    (!has_goal(lesson)).then(|| editions_of(lesson))??.1.into_iter().find(has_goal)
+}
+
 /// Infers which edition of a lesson a class worked on, by treating each student's submissions as a vote. This is
 /// needed because a link names a gallery lesson, but not its release.
 pub(super) struct LessonEditionDetector {

@@ -412,17 +412,22 @@ impl Grading {
         }
         let mut is_undecided = false;
         for (intended_goal, copy) in copies {
+            // Among all levels, an attempt is graded by its own level.
+            let level = intended_goal.and_then(|story_step| lesson.level_at_step(story_step));
+            let (lesson, first) = level.as_ref().map_or((lesson, 0), |(level, first)| (level, *first));
+            let lesson_link = level.as_ref().map(|_| to_link(lesson, None));
             let copy = normalise_attempt(lesson, &copy);
             let link = to_link(&copy, None);
             let reached = self
                 .goal_results_cache
-                .entry(link.clone())
+                .entry(format!("{first}{link}"))
                 .or_insert_with(|| grade_untrusted_copy(lesson, &copy));
             let Some(reached) = reached else {
                 is_undecided = true;
                 continue;
             };
             if !reached.contains(&true)
+                && level.is_none()
                 && !self.current_edition.iter().any(|newest| submission.has_tasks_of(newest))
             {
                 // Before an attempt, the playground converts the lesson's numbered message references to names.
@@ -431,17 +436,18 @@ impl Grading {
                     .or_else(|_| submission.check_tasks(&lesson.with_named_messages()))?;
             }
             for (((story_step, goal), is_reached), best_attempt) in
-                lesson.goals().zip(&*reached).zip(&mut person.attempts)
+                lesson.goals().zip(&*reached).zip(&mut person.attempts[first..])
             {
-                let is_meant =
-                    intended_goal == Some(story_step) && lesson.first_forbidden_change(goal, &copy).is_none();
+                let is_meant = intended_goal == Some(first + story_step)
+                    && lesson.first_forbidden_change(goal, &copy).is_none();
                 // If two attempts reach the goal, prefer the attempt that was intended for it.
                 let is_better = match best_attempt {
                     Some(best_attempt) if best_attempt.is_reached => *is_reached && is_meant,
                     Some(_) | None => *is_reached || is_meant,
                 };
                 if is_better {
-                    let link = link.clone() + &goal_link_params(&self.lesson_link, story_step);
+                    let link = link.clone()
+                        + &goal_link_params(lesson_link.as_ref().unwrap_or(&self.lesson_link), story_step);
                     *best_attempt = Some(Attempt { is_reached: *is_reached, link });
                 }
             }

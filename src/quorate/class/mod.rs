@@ -17,7 +17,7 @@ mod names;
 mod submission;
 mod work;
 
-pub use editions::original_lesson;
+pub use editions::{edition_with_goal, original_lesson};
 pub use grades::{Attempt, Grades, GradingProblem, LessonSource, Person};
 pub use grading::Grading;
 pub use homework::{assigned_exercise, is_assignable};

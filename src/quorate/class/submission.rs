@@ -5,8 +5,8 @@ use super::homework::assigned_exercise;
 use super::work::{self, StudentWork};
 use crate::model::Lang;
 use crate::scenario::{
-    Handout, LocalizedText, ReaderTask, Scenario, StoryStep, fragment_of, from_link, lesson_of, link_param,
-    words,
+    Handout, LocalizedText, ReaderTask, Scenario, StoryStep, fragment_of, from_link, lesson_of,
+    levels_lesson, link_param, words,
 };
 
 /// The contents of a link that a student submitted.
@@ -31,7 +31,9 @@ impl Submission {
         match link_param(&fragment, work::WORK_LINK_FIELD) {
             Some(work) => {
                 let work = StudentWork::unpacked(&work).ok_or_else(corrupted_answers_error)?;
-                Ok(Self { lesson: Some(scenario), content: SubmissionContent::HandoutWork(work) })
+                let all = scenario.is_levels_handout().then(levels_lesson).flatten();
+                let lesson = all.map(|all| Scenario { handout: scenario.handout.clone(), ..all });
+                Ok(Self { lesson: lesson.or(Some(scenario)), content: SubmissionContent::HandoutWork(work) })
             }
             None if is_code_submission(&scenario) => {
                 let exercise = assigned_exercise(&scenario).ok_or_else(missing_exercise_error)?;
@@ -123,7 +125,11 @@ impl Submission {
             }
         }
         let SubmissionContent::Attempt(_, copy) = &self.content else { return Ok(()) };
-        if copy.entry != lesson.entry {
+        if lesson.level_at_step(0).is_some() {
+            return Err(words!("this link holds a single attempt. Use the link shown under “Submit”."));
+        }
+        let is_chosen = || lesson.goals().any(|(_, goal)| lesson.find_choice(goal, copy).is_some());
+        if copy.entry != lesson.entry && !is_chosen() {
             let (one, other) = (lesson.spec().name, copy.spec().name);
             return Err(words!("this submission uses {other}, but the lesson uses {one}.", other, one));
         }
@@ -185,7 +191,10 @@ pub(super) fn has_same_tasks(one: &Scenario, other: &Scenario) -> bool {
             one.answers.iter().map(|(_, right)| right).eq(other.answers.iter().map(|(_, right)| right))
         }
         (ReaderTask::Reach(one), ReaderTask::Reach(other)) => {
-            one.claims == other.claims && one.solution.fields().eq(other.solution.fields())
+            (&one.claims, &one.attacks, one.fault_limit, &one.fault_kinds)
+                == (&other.claims, &other.attacks, other.fault_limit, &other.fault_kinds)
+                && one.choices.iter().map(|own| &own.set).eq(other.choices.iter().map(|own| &own.set))
+                && one.solution.fields().eq(other.solution.fields())
         }
         (ReaderTask::Listen | ReaderTask::Answer(_) | ReaderTask::Reach(_), _) => false,
     };

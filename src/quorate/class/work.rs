@@ -1,8 +1,8 @@
 //! A student's work on a handout, and its encoding in the link that the student submits.
 
 use crate::scenario::{
-    EDITABLE_FIELDS, Goal, Scenario, Solution, decode_payload, encode_payload, fingerprint, link_param,
-    to_key_json, to_link,
+    CHOICE_FIELD, EDITABLE_FIELDS, Goal, LEVEL_STEPS, Scenario, Solution, decode_payload, encode_payload,
+    fingerprint, link_param, to_key_json, to_link,
 };
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value};
@@ -35,7 +35,12 @@ impl StudentWork {
     /// Returns the storage key for the work on this copy of a handout.
     #[must_use]
     pub fn key(handout: &Scenario) -> String {
-        format!("{:016x}", fingerprint(&to_key_json(handout)))
+        let text = match handout.handout.as_ref().filter(|_| handout.is_levels_handout()) {
+            // The other levels are not in the student's link, so their wording may change.
+            Some(own) => format!("{} {}", own.id, own.student),
+            None => to_key_json(handout),
+        };
+        format!("{:016x}", fingerprint(&text))
     }
 
     /// Records the answer to a question, unless one is already recorded. `None` means that the student revealed the
@@ -55,10 +60,7 @@ impl StudentWork {
         {
             return;
         }
-        // Use node IDs instead of names, so that identical attempts by two students compare equal.
-        let [before, after] =
-            [handout, copy].map(|scenario| Scenario { names: Vec::new(), ..scenario.without_annotations() });
-        if let Some(Solution(fields)) = Solution::between(&before, &after) {
+        if let Some(Solution(fields)) = goal.and_then(|(_, goal)| handout.edits_for_goal(goal, copy)) {
             self.attempts.insert(story_step, fields);
             self.reached.extend(is_reached.then_some(story_step));
         }
@@ -73,6 +75,16 @@ impl StudentWork {
             }
         }
         self.reached.extend(&later.reached);
+    }
+
+    /// Adds the work on the level at `index` to this work on [all levels](crate::scenario::levels_lesson).
+    pub fn merge_level(&mut self, index: usize, level: &Self) {
+        let moved = |story_step: &usize| story_step + index * LEVEL_STEPS;
+        self.merge(&Self {
+            attempts: level.attempts.iter().map(|(step, fields)| (moved(step), fields.clone())).collect(),
+            reached: level.reached.iter().map(moved).collect(),
+            ..Self::default()
+        });
     }
 
     /// Returns whether this story step's question was answered or skipped, or its goal was reached.
@@ -98,9 +110,11 @@ impl StudentWork {
     pub fn attempt_scenario(&self, lesson: &Scenario, story_step: usize) -> Option<Scenario> {
         let fields = self.attempts.get(&story_step)?;
         let (_, goal) = lesson.goals().find(|(own, _)| *own == story_step)?;
-        let is_of_run = fields.keys().all(|field| EDITABLE_FIELDS.contains(&field.as_str()));
-        let goal = is_of_run.then(|| Goal { solution: Solution(fields.clone()), ..goal.clone() })?;
-        lesson.solved(&goal)
+        let is_of_run =
+            fields.keys().all(|field| field == CHOICE_FIELD || EDITABLE_FIELDS.contains(&field.as_str()));
+        let solution = is_of_run.then(|| Solution(fields.clone()).allowing_all_of(&goal.solution))?;
+        let level = lesson.level_at_step(story_step);
+        level.as_ref().map_or(lesson, |(level, _)| level).solved(&Goal { solution, ..goal.clone() })
     }
 
     /// Returns the correct answers and reached goals as a percentage of all questions and goals.
@@ -124,7 +138,9 @@ impl StudentWork {
     /// Decodes the work in a URL fragment. Returns `None` unless it was done on this student's copy of the handout.
     #[must_use]
     pub fn from_link(fragment: &str, handout: &Scenario) -> Option<Self> {
-        Self::unpacked(&link_param(fragment, WORK_LINK_FIELD)?)
+        // The work on all levels belongs to the link of the first, whose story steps have the same indices.
+        let is_later_level = handout.level_index().is_some_and(|index| index > 0);
+        Self::unpacked(&link_param(fragment, WORK_LINK_FIELD).filter(|_| !is_later_level)?)
             .filter(|work| work.student == Self::new(handout).student)
     }
 

@@ -8,6 +8,7 @@ use crate::ask::csv::quoted;
 use crate::class::{Grades, Grading, GradingProblem, LessonSource, Person};
 use crate::course::run_isolated_test;
 use crate::model::{Lang, said};
+use crate::scenario::{LEVELS_ID, levels_lesson};
 use clap::Args;
 use std::io::Write;
 use std::panic::resume_unwind;
@@ -69,8 +70,10 @@ enum GradeFormat {
 /// is shown as ungraded rather than as failing.
 pub(super) fn grade(arguments: &GradeArgs, lang: Lang, out: &mut impl Write) -> Result<u8, CliError> {
     let (word, file, format) = (arguments.lesson.as_str(), arguments.file.as_path(), arguments.format());
-    let (lesson, _) = source::load_scenario(word, lang)?;
-    if let Some(error) = lesson.invalid_solution() {
+    let levels = (word == LEVELS_ID).then(levels_lesson).flatten();
+    let is_one_lesson = levels.is_none();
+    let lesson = levels.map_or_else(|| source::load_scenario(word, lang).map(|(lesson, _)| lesson), Ok)?;
+    if let Some(error) = lesson.invalid_solution().filter(|_| is_one_lesson) {
         // Only warn, because grading needs just the field names of a solution.
         print_diagnostic(&CliError::Input(format!("{word}: {}", error.sentence(lang))));
     }

@@ -1,4 +1,4 @@
-//! The gallery of built-in scenarios. Exercises and sandboxes are not listed in it, but can also be loaded by name.
+//! The gallery of built-in scenarios. Levels, exercises and sandboxes are not listed in it, but can also be loaded by name.
 
 use super::format::document::SCRIPT_READERS;
 use super::{Scenario, exercises, from_json, to_json};
@@ -36,13 +36,18 @@ pub(super) fn documents() -> impl Iterator<Item = (&'static str, &'static str)> 
     PROTOCOLS.iter().filter_map(Entry::details).flat_map(|details| details.scenarios).copied()
 }
 
+/// Returns the JSON text of a gallery scenario or a level.
+pub(super) fn document(id: &str) -> Option<&'static str> {
+    documents().chain(super::levels::documents()).find(|(known, _)| *known == id).map(|(_, text)| text)
+}
+
 /// Parses only the scenario with this name, which is faster than building the whole gallery.
 #[must_use]
 pub fn read(id: &str) -> Option<Scenario> {
-    let Some((_, text)) = documents().find(|(known, _)| *known == id) else {
+    let Some(text) = document(id) else {
         return super::sandbox::find_by_name(id).or_else(|| (SCRIPT_READERS.get()?.read_exercise)(id));
     };
-    from_json(text).ok()
+    from_json(text).ok().map(|scenario| Scenario { id: id.to_owned(), ..scenario })
 }
 
 /// Looks up a scenario by name in the cached gallery.

@@ -57,6 +57,10 @@ pub(crate) const PUBLISHED_CASES_MAX: usize = 1_000;
 pub const STORY_STEPS_MAX: usize = 32;
 /// The maximum number of goals in a story. Checking a story runs each goal's solution.
 pub const GOALS_MAX: usize = 6;
+/// The maximum number of attacks that a goal's opponent makes.
+pub const ATTACKS_MAX: u32 = 200;
+/// The maximum number of choices that a goal offers.
+pub const CHOICES_MAX: usize = 8;
 /// The maximum length of a story caption, in characters.
 pub const CAPTION_CHARS_MAX: usize = 240;
 /// The maximum number of trace records in a run that is narrated or checked against goals. A run with more records

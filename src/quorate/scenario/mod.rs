@@ -23,6 +23,7 @@ mod error;
 mod faults;
 mod gallery;
 mod layout;
+mod levels;
 mod limits;
 mod parameter;
 mod published;
@@ -50,6 +51,7 @@ pub(crate) use claims::replay::describe_size_limit;
 pub use claims::replay::{ClaimResult, replay};
 pub(crate) use claims::review::grade_untrusted_copy;
 pub use claims::review::{StoryCheckResult, StoryChecker, StoryProblem, grade_goals, is_short};
+pub use claims::trial::{Defeat, GoalTrial};
 #[cfg(feature = "cli")]
 pub(crate) use claims::verify::CAPTIONS_FIELD;
 pub use claims::verify::Verification;
@@ -70,6 +72,7 @@ pub(crate) use format::document::{check_version, fields_ignored_by_explorer, to_
 pub use format::document::{from_json_with_any_state, register_built_in_readers};
 pub use format::duration::parse_typed_time;
 pub(crate) use format::duration::{as_ms, parse_ms};
+pub use format::fault::describe_kind as describe_fault_kind;
 pub(crate) use format::fence::FencedText;
 pub use format::json::too_large;
 pub(crate) use format::json::{parse, standard_json, unquoted};
@@ -78,8 +81,8 @@ pub use format::link::{
 };
 pub(crate) use format::link::{decode_payload, encode_payload, fragment_of, link_param, parse_time};
 pub use format::link::{
-    from_link_with_any_state, is_live_link, link_has_original, original_from_link, original_link_param,
-    protocols_in_link,
+    from_link_with_any_state, is_levels_link, is_live_link, link_has_original, original_from_link,
+    original_link_param, protocols_in_link,
 };
 pub(crate) use format::names::sanitize_names;
 pub use format::quorums::Quorums;
@@ -90,6 +93,7 @@ pub(crate) use format::syntax_hints;
 pub use gallery::{find, gallery, gallery_summary, read};
 pub use layout::View;
 pub(crate) use layout::shadows_node_id;
+pub use levels::{LEVEL_COUNT, LEVEL_STEPS, LEVELS_ID, LEVELS_TOUR_ID, level_id, levels_lesson};
 pub use limits::*;
 pub use parameter::Parameter;
 pub use published::PUBLISHED_EXPERIMENTS;
@@ -101,12 +105,14 @@ pub use series::{SweepSpec, SweepStatistic};
 pub use side_by_side::{Fork, SecondProtocol};
 pub(crate) use sites::{one_expr_per_vote, resolve_node_or_site, site_id_of, site_member};
 pub use story::anchor::Anchor;
+pub use story::attacks::Attacks;
 pub use story::handout::Handout;
 pub(crate) use story::handout::fingerprint;
+pub use story::permissions::GoalChoice;
 pub use story::placement::{StoryPosition, locate_story_steps};
 pub use story::trigger::{StoryTrigger, Trigger};
 pub use story::unfit::UnfitPart;
-pub use story::{Goal, Question, ReaderTask, Solution, StoryStep};
+pub use story::{CHOICE_FIELD, Goal, Question, ReaderTask, Solution, StoryStep};
 pub use tours::GalleryTour;
 pub use vocabulary::CustomNames;
 pub(crate) use words::words;

@@ -3,6 +3,7 @@
 use super::format::document::{SCRIPT_READERS, read};
 use super::{EventPattern, Goal, InputError, Scenario, to_json};
 use crate::catalogue::{Entry, PROTOCOLS};
+use crate::model::Spec;
 use crate::script::ID;
 use crate::sim::SimulatedRun;
 use serde_json::{Value, json};
@@ -81,19 +82,21 @@ impl Scenario {
 }
 
 impl Goal {
-    /// Translates the role codes in a lesson's goal to those of a student's run, whose script may number its roles
-    /// differently or lack some.
-    pub(crate) fn remap_role_codes(&self, lesson: &Scenario, run: &dyn SimulatedRun) -> Self {
-        let mut goal = self.clone();
-        for claim in goal.claims.iter_mut().filter(|_| lesson.script().is_some()) {
+    /// Translates the codes of roles and rules in a lesson's goal to those of a student's run, whose script or protocol
+    /// may number them differently or lack some.
+    pub(crate) fn remap_codes(&self, lesson: &Scenario, run: &dyn SimulatedRun) -> Self {
+        let (mut goal, from, to) = (self.clone(), lesson.spec(), run.spec());
+        let translate = |code: &mut u8, names: fn(&Spec) -> Vec<&'static str>| {
+            let name = names(from).get(usize::from(*code)).copied();
+            let found =
+                names(to).iter().position(|own| name.is_some_and(|name| name.eq_ignore_ascii_case(own)));
+            *code = found.map_or(u8::MAX, |code| code as u8);
+        };
+        for claim in goal.claims.iter_mut().filter(|_| lesson.script().is_some() || from.id != to.id) {
             if let EventPattern::Role { role, .. } = &mut claim.what {
-                let id = lesson.spec().roles.get(usize::from(*role)).map(|word| word.id);
-                *role = run
-                    .spec()
-                    .roles
-                    .iter()
-                    .position(|word| id.is_some_and(|id| id.eq_ignore_ascii_case(word.id)))
-                    .map_or(u8::MAX, |code| code as u8);
+                translate(role, |spec| spec.roles.iter().map(|role| role.id).collect());
+            } else if let (EventPattern::Rule { rule, .. }, true) = (&mut claim.what, from.id != to.id) {
+                translate(rule, |spec| spec.rules.iter().map(|rule| rule.name).collect());
             }
         }
         goal

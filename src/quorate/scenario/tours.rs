@@ -1,4 +1,4 @@
-//! Themed tours of the gallery, for visitors who do not know where to start.
+//! Selections of gallery scenarios with a common theme.
 
 use super::{Claim, EventPattern, Scenario, find, gallery};
 

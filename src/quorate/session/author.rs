@@ -80,14 +80,7 @@ impl Session {
                 (index, StoryStep { say: words(DEFAULT_QUESTION.get(lang)), task, ..story_step })
             }
             StoryStepKind::Reach => {
-                let goal = Goal {
-                    claims: Vec::new(),
-                    grade: 1,
-                    hint: LocalizedText::default(),
-                    secret: false,
-                    solution: Solution::placeholder(),
-                    why: LocalizedText::default(),
-                };
+                let goal = Goal { grade: 1, solution: Solution::placeholder(), ..Goal::default() };
                 let say = words(DEFAULT_GOAL_PROMPT.get(lang));
                 (story.len(), StoryStep { trigger: None, say, task: ReaderTask::Reach(goal), ..story_step })
             }

@@ -127,6 +127,10 @@ impl Session {
     /// this one.
     fn next_action_time(&self) -> Time {
         let at = self.frame().at;
+        if self.has_fault_limit() && at >= self.run().end() {
+            // The reader has watched one attempt to its end, and is making the next.
+            return self.scenario.start;
+        }
         if self.selection_has_pending_delivery() {
             return Time(at.0.saturating_sub(1));
         }
@@ -289,10 +293,11 @@ impl Session {
         self.playback.playing = false;
         self.selection = Selection::Nothing;
         self.focused_side = Side::First;
-        (self.active_goal, self.playhead_before_edit, self.comparisons.moves_playhead) = (None, None, false);
+        (self.playhead_before_edit, self.comparisons.moves_playhead) = (None, false);
         self.narrator.clear_answers();
         (self.scenario, self.opened_scenario) = (scenario, opened);
         self.playback.target_time = self.clamp_to_run(at);
+        self.begin_level();
         self.recompute(false);
     }
 
@@ -302,6 +307,7 @@ impl Session {
 
     pub(super) fn open_scenario(&mut self, scenario: Scenario, at: Option<Time>, is_live: bool) {
         self.return_to_lesson();
+        let was_level = self.origin().level_index().is_some();
         let tried = self.recording_goal_index().map(|story_step| (story_step, Rc::clone(&self.scenario)));
         self.stop_recording();
         self.push_undo_entry();
@@ -313,5 +319,9 @@ impl Session {
         let scenario = Rc::new(scenario);
         self.switch_scenario((Rc::clone(&scenario), scenario), at, is_live);
         self.maybe_open_state_editor();
+        if was_level && self.active_goal.is_some() {
+            // Undo would restore an attempt at the other level, but not its goal.
+            self.clear_history();
+        }
     }
 }

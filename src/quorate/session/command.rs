@@ -91,6 +91,10 @@ pub enum Lesson {
     TryOwn(usize),
     /// Applies the goal's solution to the scenario.
     Solve,
+    /// Runs the attacks of the goal's opponent, and plays the simplest that wins.
+    Attack,
+    /// Picks the goal's choice at this index.
+    Choose(usize),
     /// Leaves the reader's current goal and restores the run as it was before.
     LeaveGoal,
     /// Restarts the story from its first caption and clears all answers.

@@ -88,12 +88,15 @@ impl Session {
         }
     }
 
-    /// Returns whether any simulation, seek, comparison, deferred action or explanation is pending.
+    /// Returns whether any simulation, attack, seek, comparison, deferred action or explanation is pending.
     pub(super) fn has_work(&self) -> bool {
         let is_due = self.pending_seek.is_some()
             || !self.deferred_actions.is_empty()
             || self.pending_explanation.is_some();
-        is_due || self.comparisons.has_work() || self.computing().is_some()
+        is_due
+            || self.unfinished_attacks().is_some()
+            || self.comparisons.has_work()
+            || self.computing().is_some()
     }
 
     /// Runs `action` now, or as soon as the runs are computed. The action is discarded if the scenario changes or
@@ -114,6 +117,9 @@ impl Session {
         self.compute_side(Side::Second, has_time_left);
         if self.comparisons.has_work() {
             self.refresh_comparisons(has_time_left);
+        }
+        if let Some(advance) = self.unfinished_attacks().map(|round| round.advance) {
+            advance(self, has_time_left);
         }
         if self.computing().is_none() {
             std::mem::take(&mut self.deferred_actions).into_iter().for_each(|action| action(self));

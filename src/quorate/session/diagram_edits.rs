@@ -31,7 +31,25 @@ impl Session {
         let goal = self.reader_goal().and_then(|task| task.goal());
         !self.plays_recording()
             && self.allowed_fields().is_none_or(|fields| fields.contains(&field))
-            && goal.is_none_or(|goal| goal.solution.fields().any(|own| own == field))
+            && goal.is_none_or(|goal| goal.allows(field))
+    }
+
+    /// Whether a fault of this kind, as named in scenario files, may be added now.
+    #[must_use]
+    pub fn may_add_fault(&self, kind: &str) -> bool {
+        self.may_edit("faults") && self.lesson_and_goal().is_none_or(|(_, goal)| goal.allows_fault(kind))
+    }
+
+    /// Whether the reader's goal limits the number of faults.
+    #[must_use]
+    pub fn has_fault_limit(&self) -> bool {
+        self.lesson_and_goal().is_some_and(|(_, goal)| goal.fault_limit.is_some())
+    }
+
+    /// Whether the reader's goal has an opponent.
+    #[must_use]
+    pub fn has_opponent(&self) -> bool {
+        self.lesson_and_goal().is_some_and(|(_, goal)| goal.attacks.is_some())
     }
 
     /// Returns the fields that may be edited, or `None` if all may be. Live changes are stored in `changes`.

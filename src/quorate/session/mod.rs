@@ -9,6 +9,7 @@
 
 crate::model::translations!(crate::session);
 
+mod attack;
 mod author;
 mod bounds;
 mod changes;
@@ -38,6 +39,7 @@ mod time_bar;
 mod topology_edit;
 mod variant;
 
+pub use attack::AttackReport;
 pub use author::{StoryProblems, StoryStepKind};
 pub use command::{Applied, Command, GestureId, History, Lesson, Open, Playback, Rejected, Sandbox};
 pub use compute::{SessionLoader, WallClock};
@@ -184,6 +186,7 @@ impl Session {
         };
         session.playback.target_time = session.clamp_to_run(at.unwrap_or(session.scenario.start));
         session.maybe_open_state_editor();
+        session.begin_level();
         session
     }
 
@@ -328,6 +331,20 @@ impl Session {
     /// Returns the active goal, unless an author is recording its solution.
     fn reader_goal(&self) -> Option<&ActiveGoal> {
         self.active_goal.as_ref().filter(|task| task.stashed_history.is_none())
+    }
+
+    /// Returns the goal that the reader is attempting, and its lesson.
+    #[must_use]
+    pub fn lesson_and_goal(&self) -> Option<(&Scenario, &Goal)> {
+        let task = self.reader_goal()?;
+        Some((&task.scenario, task.goal()?))
+    }
+
+    /// Sets the active goal of a newly opened scenario. Only a level has one, because no story leads to its first goal.
+    fn begin_level(&mut self) {
+        let is_level = self.scenario.level_index().is_some() && !self.is_live() && !self.is_authoring;
+        let first = is_level.then(|| ActiveGoal::new(Rc::clone(&self.scenario), 0));
+        self.active_goal = first.filter(|task| task.goal().is_some());
     }
 
     /// Restricts later edits to these fields of the scenario.

@@ -4,7 +4,7 @@ use super::narrator::{ActiveGoal, GoalProgress, GoalStatus, Narrator, QuestionRe
 use super::{DisplayedRun, Selection, Session, Side, WORK_PER_SLICE};
 use crate::model::late::{FunctionTable, LazyTable};
 use crate::model::{Span, Time};
-use crate::scenario::{OccurrenceIndex, is_short};
+use crate::scenario::{OccurrenceIndex, Scenario, is_short};
 use crate::sim::{Progress, Record, RunPosition};
 use std::rc::Rc;
 
@@ -12,9 +12,9 @@ use std::rc::Rc;
 mod tests;
 
 /// How long before the first difference between two runs a replay starts.
-const REPLAY_LEAD_IN: Span = Span::ms(15);
+pub(super) const REPLAY_LEAD_IN: Span = Span::ms(15);
 /// The wall-clock time taken to play up to the point where a goal is reached, in µs.
-const PLAY_TO_GOAL_WALL_US: f64 = 4e6;
+pub(super) const PLAY_TO_GOAL_WALL_US: f64 = 4e6;
 
 /// Rebuilds the narration and evaluates the goal. The sandbox of a first visit has neither.
 struct RebuildNarration(fn(&mut Session));
@@ -70,7 +70,7 @@ impl Session {
     }
 
     /// Checks the run against the reader's goal, and compares it with the original.
-    fn evaluate_goal(&mut self) {
+    pub(super) fn evaluate_goal(&mut self) {
         let is_complete = self.first_run.progress == Progress::Done && self.first_run.pending_run.is_none();
         self.refresh_comparisons(&mut || false);
         let story_step = self.active_goal.as_ref().map(|task| task.step_index);
@@ -99,6 +99,7 @@ impl Session {
             self.goal_progress.as_ref().and_then(|trial| GoalStatus::evaluate(task, trial, &census, run));
         // Show the point at which the goal is reached.
         let is_newly_reached = was_open
+            && goal.attacks.is_none()
             && task.stashed_history.is_none()
             && self.goal_progress.as_ref().is_some_and(GoalProgress::is_reached);
         let wanted = goal.claims.iter().filter(|claim| is_newly_reached && claim.at_least > 0);
@@ -336,7 +337,7 @@ impl Session {
     pub(super) fn apply_goal_solution(&mut self) {
         let solved = self.active_goal.as_ref().and_then(|task| task.scenario.solved(task.goal()?));
         if let (Some(solved), Some(task)) = (solved, &mut self.active_goal) {
-            let solved = Rc::new(solved);
+            let solved = Rc::new(Scenario { start: task.scenario.start, ..solved });
             (task.revealed_solution, task.has_unseen_edit) = (Some(Rc::clone(&solved)), false);
             self.commit_change(solved, None);
         }

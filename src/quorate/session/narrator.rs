@@ -1,6 +1,7 @@
 //! Narrates a run during playback. It tracks the current step, the remaining display time of its caption, and the
 //! reader's answers and goal.
 
+use super::attack::{AttackReport, AttackRound};
 use super::author::UndoRedoStacks;
 use super::displayed_run::DisplayedRun;
 use super::playback::clamp_tick_ms;
@@ -334,6 +335,8 @@ pub(super) struct ActiveGoal {
     /// Whether the last edit was made at the playhead (for example, by a swipe), so that the reader has not seen
     /// its effect yet.
     pub(super) has_unseen_edit: bool,
+    /// The latest attacks of the goal's opponent.
+    pub(super) attack_round: Option<AttackRound>,
 }
 
 impl ActiveGoal {
@@ -351,6 +354,7 @@ impl ActiveGoal {
             stashed_history: None,
             original_records: Vec::new(),
             has_unseen_edit: false,
+            attack_round: None,
         }
     }
 
@@ -367,10 +371,9 @@ impl ActiveGoal {
         self.scenario.first_forbidden_change(self.goal()?, scenario)
     }
 
-    /// Returns the goal with the role codes in its claims translated to those of `run`, whose script may number
-    /// roles differently.
+    /// Returns the goal with the codes in its claims translated to those of `run`.
     pub(super) fn goal_for(&self, run: &dyn SimulatedRun) -> Option<Goal> {
-        Some(self.goal()?.remap_role_codes(&self.scenario, run))
+        Some(self.goal()?.remap_codes(&self.scenario, run))
     }
 
     /// Returns the index of the first story step after the goal that is not a draft.
@@ -391,6 +394,10 @@ pub struct GoalProgress {
     pub step: usize,
     /// For each claim of the goal, whether it is true.
     pub claims: Vec<bool>,
+    /// If the goal has an opponent, the results of its attacks, which then decide whether it is reached.
+    pub attacks: Option<AttackReport>,
+    /// The index of the choice that the reader has picked.
+    pub choice: Option<usize>,
     /// Why the first unmet claim is false, if there is a simple explanation.
     pub obstacle: Option<LocalizedText>,
     /// Whether the scenario is the solution that the reader was shown.
@@ -420,8 +427,13 @@ impl GoalStatus {
         census: &OccurrenceIndex,
         run: &dyn SimulatedRun,
     ) -> Option<Self> {
-        let forbidden_events =
-            lesson.goal_for(run)?.claims.iter().filter_map(|claim| claim.exceeded(census, run)).collect();
+        let forbidden_events = lesson
+            .goal_for(run)
+            .filter(|goal| goal.attacks.is_none())?
+            .claims
+            .iter()
+            .filter_map(|claim| claim.exceeded(census, run))
+            .collect();
         Some(Self { is_reached: trial.is_reached(), forbidden_events })
     }
 }
@@ -435,7 +447,10 @@ impl GoalProgress {
         run: &dyn SimulatedRun,
     ) -> Option<Self> {
         let (story, step) = (&lesson.scenario.story, lesson.step_index);
-        let claims = &lesson.goal_for(run)?.claims;
+        let goal = lesson.goal_for(run)?;
+        // Only an attack counts against an opponent, and the displayed run need not be one.
+        let claims = if goal.attacks.is_some() { &[] } else { goal.claims.as_slice() };
+        let report = || lesson.attack_round.as_ref().and_then(|round| round.report(scenario));
         let claim_results: Vec<bool> = claims.iter().map(|claim| claim.is_true(census, run)).collect();
         let missed = claims.iter().zip(&claim_results).find(|(_, ok)| !**ok);
         let (said, goals) = (story.get(step)?, || lesson.scenario.goals());
@@ -445,15 +460,19 @@ impl GoalProgress {
             step,
             obstacle: missed.and_then(|(claim, _)| claim.explain_failure(census, run)),
             claims: claim_results,
+            attacks: goal.attacks.as_ref().map(|_| report().unwrap_or_default()),
+            choice: lesson.scenario.find_choice(&goal, scenario).map(|(index, _)| index),
             is_shown: lesson.revealed_solution.as_ref().is_some_and(|shown| Rc::ptr_eq(shown, scenario)),
             is_last: lesson.next_step_index().is_none(),
             number: (goals().take_while(|(other, _)| *other < step).count(), goals().count()),
         })
     }
 
-    /// Whether all claims of the goal are true.
+    /// Whether all claims of the goal are true, in every attack if it has an opponent.
     #[must_use]
     pub fn is_reached(&self) -> bool {
-        self.claims.iter().all(|ok| *ok)
+        let is_survived =
+            |own: &AttackReport| !own.marks.is_empty() && own.marks.iter().all(|mark| *mark == Some(true));
+        self.claims.iter().all(|ok| *ok) && self.attacks.as_ref().is_none_or(is_survived)
     }
 }

@@ -123,12 +123,12 @@ impl Session {
     }
 
     /// Returns the unedited scenario with which the open scenario is compared. A live session has one only after an
-    /// edit that affects the whole run.
+    /// edit that affects the whole run. A goal with an opponent or a fault limit gives its own feedback.
     fn baseline(&self) -> Option<&Rc<Scenario>> {
         self.live
             .as_ref()
             .map_or(Some(self.origin()), |live| live.scenario_before_edit.as_ref())
-            .filter(|own| own.is_runnable())
+            .filter(|own| own.is_runnable() && !self.has_fault_limit() && !self.has_opponent())
     }
 
     fn is_unchanged(&self) -> bool {

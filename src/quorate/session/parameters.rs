@@ -89,11 +89,14 @@ impl Session {
         })
     }
 
-    /// Returns whether unpinned thresholds are recomputed when weights change. During a goal all thresholds are
-    /// pinned, as they are in its solution.
+    /// Returns whether unpinned thresholds are recomputed when weights change. During a goal they behave as they do
+    /// in its solution.
     #[must_use]
     pub fn thresholds_follow_weights(&self) -> bool {
-        self.active_goal.is_none() && self.may_edit("thresholds")
+        match &self.active_goal {
+            Some(task) => task.goal().is_some_and(|goal| goal.recomputes_thresholds(&self.scenario)),
+            None => self.may_edit("thresholds"),
+        }
     }
 
     /// Returns the focused scenario, prepared so that [`Parameter::with`] produces the same runs as setting the

@@ -149,7 +149,12 @@ impl Session {
             Lesson::Answer(choice) => self.answer(choice),
             Lesson::Try(story_step) => self.resume_goal(story_step, false),
             Lesson::TryOwn(story_step) => self.resume_goal(story_step, true),
-            Lesson::Solve => self.apply_goal_solution(),
+            Lesson::Solve => {
+                self.apply_goal_solution();
+                self.start_attacks()?;
+            }
+            Lesson::Attack => return self.start_attacks(),
+            Lesson::Choose(index) => return self.choose(index),
             Lesson::LeaveGoal if self.active_goal.is_some() => self.return_from_goal_to_story(),
             Lesson::LeaveGoal => {}
             Lesson::Retell => self.restart_story(),
@@ -178,7 +183,13 @@ impl Session {
             History::Undo => self.undo_or_redo(true),
             History::Redo => self.undo_or_redo(false),
             History::Revert if is_detour => self.return_to_lesson(),
-            History::Revert if self.active_goal.is_some() => self.revert_goal_edits(),
+            History::Revert if self.active_goal.is_some() => {
+                if self.has_fault_limit() {
+                    self.playback.playing = false;
+                    self.seek(self.scenario.start);
+                }
+                self.revert_goal_edits();
+            }
             History::Revert if self.is_edited() => self.commit_change(self.scenario_before_what_if(), None),
             History::Revert => {}
             History::RevertEdit(edit) => return self.revert(edit),

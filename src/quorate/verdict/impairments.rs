@@ -109,7 +109,7 @@ impl Impairment {
     }
 
     /// Returns the impairments for all faults that start in the computed part of a run.
-    pub(super) fn all_in_run(run: &dyn SimulatedRun) -> Vec<Self> {
+    pub(crate) fn all_in_run(run: &dyn SimulatedRun) -> Vec<Self> {
         let faults = run.faults().iter().filter(|fault| fault.from <= run.computed());
         faults.map(|fault| Self::from_fault(fault, run.rule().nodes())).collect()
     }

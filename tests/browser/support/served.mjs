@@ -31,7 +31,7 @@ export async function playServed(page, program, options) {
     expect(address ?? "", said).toMatch(/^http:/);
     const leave = wayOut(page);
     await page.goto(address);
-    await page.getByRole("button", { name: "Tour", exact: true }).click();
+    await page.getByRole("button", { name: "Learn in 8 levels", exact: true }).click();
     await expect(page.locator("[data-trace]")).toBeVisible();
     const sentence = page.getByRole("heading", { level: 2 }).first();
     await expect(sentence).toContainText("Servers can crash");

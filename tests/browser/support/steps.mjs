@@ -1,5 +1,6 @@
 // What a person finds on the page and does with it, by role and name in either language.
 
+import { readFileSync } from "node:fs";
 import { deflateRawSync, inflateRawSync } from "node:zlib";
 import { expect } from "@playwright/test";
 
@@ -137,7 +138,7 @@ export async function gallery(page, title) {
   await page.getByRole("button", { name: "Scenarios", exact: true }).click();
   const catalogue = page.getByRole("dialog", { name: "Scenarios" });
   const card = catalogue.getByRole("button", { name: title }).first();
-  await expect(catalogue.getByRole("region", { name: "Start here" })).toBeVisible();
+  await expect(catalogue.getByRole("region", { name: "Learn in 8 levels" })).toBeVisible();
   if (!(await card.isVisible())) await catalogue.getByRole("searchbox").fill(title);
   await card.click();
 }
@@ -257,3 +258,6 @@ export async function openToChange(page, address = "./#scenario=raft/in-both") {
 
 /** Presses one of the tools that the Details view adds to the timeline. */
 export const timelineTool = (page, name) => button(page.getByRole("group", { name: /^(Timeline tools|时间线工具)$/ }), name).click();
+
+/** The released edition of Raft's tour as JSON. It ends with three goals, and leads on to a story of another protocol. */
+export const tourWithGoals = () => readFileSync(new URL("../../../src/quorate/class/editions.jsonl", import.meta.url), "utf8").split("\n")[0];

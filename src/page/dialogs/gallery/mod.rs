@@ -1,4 +1,4 @@
-//! The gallery dialog. It shows the sandbox, three introductory scenarios, and sections that group the protocols by
+//! The gallery dialog. It shows the sandbox, the levels, and sections that group the protocols by
 //! problem. Its search covers all scenarios and the book.
 
 mod about;
@@ -16,16 +16,13 @@ use crate::words::{self, localize};
 use book::BookResults;
 use quorate::lookup::{self, SearchItem, SearchItemKind};
 use quorate::model::Lang;
-use quorate::scenario::{GalleryTour, Scenario, gallery, gallery_summary};
+use quorate::scenario::{LEVEL_COUNT, LEVELS_TOUR_ID, Scenario, gallery, gallery_summary, level_id, read};
 use quorate::session::Open;
 use quorate::survive::System;
 use sections::{render_protocol_sections, render_section};
 use thumbnail::Thumbnail;
 use wasm_bindgen::JsCast as _;
 use yew::prelude::*;
-
-/// The number of introductory scenarios at the top of the gallery.
-const STARTER_CARD_COUNT: usize = 3;
 
 #[derive(Clone, PartialEq, Properties)]
 pub(crate) struct GalleryProps {
@@ -140,26 +137,25 @@ fn render_search_results(props: &GalleryProps, query: &str, found: &[SearchItem]
     }
 }
 
-/// Renders the introductory stories, followed by the stories in which the user has reached a goal.
+/// Renders the tour and the levels, followed by the stories in which the user has reached a goal.
 fn render_starter_sections(props: &GalleryProps) -> Html {
     let lang = props.panel.lang;
     let cards = |scenarios: &[&Scenario]| {
         html! { <ul class="gallery-cards">{ for scenarios.iter().map(|own| render_scenario_card(props, own)) }</ul> }
     };
-    let all = GalleryTour::Start.scenarios();
-    let led = std::iter::successors(all.first().copied(), |last| quorate::scenario::find(&last.next));
-    let mut first: Vec<&Scenario> = Vec::new();
-    for scenario in led.take(STARTER_CARD_COUNT).chain(all.iter().copied()) {
-        first.extend(Some(scenario).filter(|it| first.len() < STARTER_CARD_COUNT && !first.contains(it)));
-    }
-    let is_begun = |it: &&Scenario| storage::reached_goal_count(&it.id) > 0 && !first.contains(it);
+    let ids = std::iter::once(LEVELS_TOUR_ID.to_owned()).chain((0..LEVEL_COUNT).map(level_id));
+    let path = Vec::from_iter(ids.filter_map(|id| read(&id)));
+    let is_begun = |it: &&Scenario| storage::reached_goal_count(&it.id) > 0 && it.goals().next().is_some();
     let begun: Vec<&Scenario> = gallery().iter().map(|(_, scenario)| scenario).filter(is_begun).collect();
     let begun = (!begun.is_empty()).then(|| render_section(words::PATH_BEGUN.get(lang), cards(&begun)));
     let essay = render_essay_link("", lang)
         .map(|link| html! { <p class="hint">{ words::ESSAY_LEAD.get(lang) }{ " " }{ link }</p> });
-    std::iter::once(render_section(words::PATH_START.get(lang), html! { <>{ essay }{ cards(&first) }</> }))
-        .chain(begun)
-        .collect()
+    std::iter::once(render_section(
+        words::LEVELS_PATH.get(lang),
+        html! { <>{ essay }{ cards(&Vec::from_iter(&path)) }</> },
+    ))
+    .chain(begun)
+    .collect()
 }
 
 /// Renders a hint that a story is the closest match for a real system, with a link to the differences.

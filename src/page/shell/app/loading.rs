@@ -3,7 +3,7 @@
 
 use super::rest::{self, full_page_functions};
 use super::sequence;
-use crate::host::mode::PageMode;
+use crate::host::mode::{PageMode, fragment_field};
 use crate::host::url_options::{EmbedView, UrlOptions};
 use crate::platform::dom;
 use crate::platform::parts::{self, Missing, later};
@@ -101,13 +101,18 @@ pub(crate) async fn fetch_next_lesson(lesson: &Scenario) -> Result<(), Missing> 
 }
 
 /// Downloads the protocols that a URL fragment names and parses its scenario. Returns `None` if the full page's
-/// wasm is needed. That applies to real clusters, scripts and invalid links, whose error message may suggest any
+/// wasm is needed. That applies to real clusters, scripts, goals of earlier editions and invalid links, whose error message may suggest any
 /// gallery name.
 async fn load_fragment(fragment: &str) -> Result<Option<ScenarioAtTime>, Missing> {
     while let Some(part) = missing_protocol_loader(fragment) {
         parts::load_with_retries(part).await?;
     }
-    Ok(from_link(fragment).ok().flatten().filter(|(scenario, _)| scenario.cluster.is_none()))
+    let goal = fragment_field(fragment, "goal").and_then(|step| step.parse::<usize>().ok());
+    let has_goal = |scenario: &Scenario| goal.is_none_or(|goal| scenario.goals().any(|(own, _)| own == goal));
+    Ok(from_link(fragment)
+        .ok()
+        .flatten()
+        .filter(|(scenario, _)| scenario.cluster.is_none() && has_goal(scenario)))
 }
 
 fn missing_protocol_loader(fragment: &str) -> Option<fn() -> PartDownload> {

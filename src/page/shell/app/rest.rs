@@ -8,6 +8,7 @@ use crate::controls::SegmentedControl;
 use crate::dialogs::embed::EmbedDialog;
 use crate::dialogs::find;
 use crate::dialogs::gallery::Gallery;
+use crate::dialogs::levels;
 use crate::dialogs::search::SearchDialog;
 use crate::dialogs::share::ShareDialog;
 use crate::host::mode::{PageMode, models_real_cluster};
@@ -33,9 +34,10 @@ use crate::survive::{self, FaultTolerancePanel};
 use crate::timeline::{Timeline, lanes};
 use crate::watch::{PresenterOverlayView, StagePanels, TimeBarView};
 use crate::words::{self, localize};
+use quorate::class::edition_with_goal;
 use quorate::model::late::{FunctionTable, LazyTable};
 use quorate::model::{Lang, Time};
-use quorate::scenario::{InputError, Scenario, from_link_with_any_state, is_live_link};
+use quorate::scenario::{InputError, Scenario, from_link_with_any_state, is_levels_link, is_live_link};
 use quorate::session::{Applied, Lesson, Open, Rejected, Session};
 
 use std::pin::Pin;
@@ -219,8 +221,12 @@ fn schedule_url_write(app: &mut App, ctx: &Context<App>, soon: bool) {
 
 /// Parses a URL fragment. Unlike the CLI, the page also accepts a starting state that violates an invariant.
 fn parse_fragment(fragment: &str) -> Result<Option<opening::ScenarioAtTime>, InputError> {
-    quorate::survive::from_address(fragment)
-        .or_else(|error| from_link_with_any_state(fragment).ok().filter(Option::is_some).ok_or(error))
+    if let Some(level) = is_levels_link(fragment).then(levels::level_to_resume).flatten() {
+        return Ok(Some((level, None)));
+    }
+    let found = quorate::survive::from_address(fragment)
+        .or_else(|error| from_link_with_any_state(fragment).ok().filter(Option::is_some).ok_or(error))?;
+    Ok(found.map(|(scenario, at)| (edition_with_goal(fragment, &scenario).unwrap_or(scenario), at)))
 }
 
 /// Handles a change of the fragment in the address.
@@ -287,6 +293,9 @@ fn show_dialog(app: &mut App, shown: DialogKind) {
             survive::open_default_cluster(&app.host);
             on_host_request(app, ShellRequest::ShowWatchView);
         }
+        DialogKind::Levels => app.host.perform(
+            levels::level_to_resume().map_or(Open::IntroStory, |level| Open::Scenario(Box::new(level), None)),
+        ),
         DialogKind::LessonEditor => {
             app.open_dialog = None;
             let is_seen = app.is_editing_lesson && app.mode == PageMode::Details && !app.shows_code;
@@ -430,6 +439,7 @@ fn view(app: &App, ctx: &Context<App>) -> Html {
         time_bar: Some(html! { <TimeBarView ..panel.clone() /> }),
         side: code.clone().filter(|_| app.mode == PageMode::Watch),
         column: table.or_else(|| crate::sandbox::render_leader_card(host)),
+        menus: levels::render_map(&app.column_props()),
         ..StagePanels::default()
     };
     if app.mode == PageMode::Details {
@@ -441,7 +451,13 @@ fn view(app: &App, ctx: &Context<App>) -> Html {
         panels.column = Some(html! {
             <section class="panel page-setup" aria-label={words::SETUP.get(panel.lang)}><SetupPanel ..app.column_props() /></section>
         });
-        let menus = Some(crate::sandbox::render_cluster_pickers(host, panel.lang).unwrap_or_default());
+        let menus = Some(
+            panels
+                .menus
+                .take()
+                .or_else(|| crate::sandbox::render_cluster_pickers(host, panel.lang))
+                .unwrap_or_default(),
+        );
         panels.diagrams = Some(html! { <RunDiagrams {panel} {has_logs_beside} {menus} /> });
         panels.side = Some(view_side_panel(app, ctx, code));
         panels.timeline = Some(Callback::from(lanes::render_details));
@@ -526,7 +542,9 @@ fn view_dialog(app: &App, ctx: &Context<App>) -> Html {
     let on_close = ctx.link().callback(|()| Msg::CloseDialog);
     let panel = app.panel_props();
     match app.open_dialog {
-        None | Some(DialogKind::LessonEditor | DialogKind::FaultTolerance) => html! { <span /> },
+        None | Some(DialogKind::LessonEditor | DialogKind::FaultTolerance | DialogKind::Levels) => {
+            html! { <span /> }
+        }
         Some(DialogKind::Gallery) => html! { <Gallery key="gallery" {panel} {on_close} /> },
         Some(DialogKind::Classroom(step)) => class::render_dialog(step, ClassDialogProps { panel, on_close }),
         // For a student, sharing means submitting their work.
@@ -535,6 +553,7 @@ fn view_dialog(app: &App, ctx: &Context<App>) -> Html {
         }
         Some(DialogKind::Share) => html! { <ShareDialog key="share" {panel} {on_close} /> },
         Some(DialogKind::Embed) => html! { <EmbedDialog key="embed" {panel} {on_close} /> },
+        Some(DialogKind::LevelsRecap) => levels::render_recap(&app.host, panel.lang, on_close),
         Some(DialogKind::KeyboardShortcuts) => {
             html! { <KeysHelp key="keys" lang={panel.lang} mode={app.mode} {on_close} /> }
         }

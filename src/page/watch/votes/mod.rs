@@ -178,13 +178,15 @@ fn CountedVotes(CountedVotesProps { column: props, count, leader }: &CountedVote
         || host.are_votes_live()
         || known.1.has_verdict()
         || has_bar && !scenario.thresholds.is_empty();
+    // The summary would give away the opponent's verdict, and call a repair safe.
+    let is_attacked = host.read(Session::has_opponent);
     let has_head = has_bar || deciding.is_some();
     html! {
         <section {hidden} class="votes" aria-label={title.get(lang)}>
             <div class="votes-head" hidden={is_sandbox && !has_head}><b aria-hidden="true">{ title.get(lang) }</b>{ for render_unpin_button(host, &scenario, lang).filter(|_| has_bar).into_iter().chain(split) }</div>
             <div class="votes-bars" ref={field}>{ for bars.iter().map(VotesBarView::view) }</div>
             <div class="votes-setting">{ deciding.clone() }</div>
-            if has_outlook && (has_head || !is_sandbox) { { known.1.view(host, lang) } }
+            if has_outlook && !is_attacked && (has_head || !is_sandbox) { { known.1.view(host, lang) } }
             if has_conditions { <div class="live-conditions">{ host.render_lazily(|lazy| (lazy.render_live_conditions)(props)) }</div> }
         </section>
     }

@@ -20,6 +20,9 @@ const STEPPER_WIDTH_PX: f64 = 52.0;
 impl VotesBarView<'_> {
     /// Renders the buttons for all nodes, or for one node if there is too little room. The Details view has more rows.
     pub(super) fn render_steppers(&self) -> Html {
+        if self.host.read(|own| (own.has_fault_limit() || own.has_opponent()) && !own.may_edit("weights")) {
+            return Html::default();
+        }
         let is_detailed = !self.host.is_narrated();
         let has_room = is_detailed || self.nodes.len() as f64 * STEPPER_WIDTH_PX <= self.width;
         let chosen = self.focused_node.filter(|node| self.nodes.contains(*node)).or(self.nodes.iter().next());

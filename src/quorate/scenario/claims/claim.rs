@@ -17,6 +17,8 @@
 //! {"fault": "anything", "at_most": 1}
 //! {"by_hand": "drop", "at_most": 1}
 //! {"answered": "c1", "node": "S2", "at_least": 20}
+//! {"outage": 700, "at_most": 0}
+//! {"slow_write": 20, "from": 1500, "at_most": 0}
 //! ```
 //!
 //! A claim may name a site instead of a node, to match any node at that site. Sites are encoded as IDs from 128
@@ -25,10 +27,11 @@
 //! `from` defaults to the start of the run and `by` to its end. Both are inclusive. `at_least` is 1 if neither
 //! bound is given. `"clean"` is short for `{"violated": "anything", "at_most": 0}`. `violated` counts violations of
 //! safety properties. `stuck` counts liveness properties that missed their deadline after the faults ended, at the
-//! time of the deadline. `reached` counts milestones, each at most once.
+//! time of the deadline. `reached` counts milestones, each at most once. `outage` and `slow_write` count the
+//! outages and writes that last longer than a limit, at the time at which they exceed it.
 
 use crate::catalogue::Entry;
-use crate::model::{ClientId, NodeId, NodeSet, PropertyKind, PropertySpec, Time, Value};
+use crate::model::{ClientId, NodeId, NodeSet, PropertyKind, PropertySpec, Span, Time, Value};
 use crate::scenario::format::fault::{self, FaultKindForm};
 use crate::scenario::format::form::*;
 use crate::scenario::format::manual_action::ManualActionForm;
@@ -109,6 +112,10 @@ pub enum EventPattern {
         /// The node that replied, or `None` for any node.
         node: Option<NodeId>,
     },
+    /// Outages that last longer than this.
+    Outage(Span),
+    /// Writes that are not acknowledged within this time.
+    SlowWrite(Span),
 }
 
 /// The faults that a claim counts.
@@ -230,6 +237,8 @@ impl Claim {
             | EventPattern::Stuck(_)
             | EventPattern::Reached(_)
             | EventPattern::Hand(_)
+            | EventPattern::Outage(_)
+            | EventPattern::SlowWrite(_)
             | EventPattern::Decided { .. } => true,
             // These faults hit links, not a single node.
             EventPattern::Fault { which: FaultSelector::Kind(kind), node: None }
@@ -263,7 +272,12 @@ impl EventPattern {
                 let places = [DecisionScope::Anywhere, DecisionScope::Everywhere].into_iter().chain(each);
                 places.map(|at| Self::Decided { at, value }).collect()
             }
-            Self::Violated(_) | Self::Stuck(_) | Self::Reached(_) | Self::Hand(_) => Vec::new(),
+            Self::Violated(_)
+            | Self::Stuck(_)
+            | Self::Reached(_)
+            | Self::Hand(_)
+            | Self::Outage(_)
+            | Self::SlowWrite(_) => Vec::new(),
         }
     }
 
@@ -278,6 +292,8 @@ impl EventPattern {
             | Self::Decided { .. }
             | Self::Fault { .. }
             | Self::Hand(_)
+            | Self::Outage(_)
+            | Self::SlowWrite(_)
             | Self::Answered { .. } => None,
         }
     }
@@ -291,9 +307,13 @@ impl EventPattern {
             | Self::Fault { node, .. }
             | Self::Answered { node, .. } => node,
             Self::Decided { at: DecisionScope::Node(node), .. } => Some(node),
-            Self::Decided { .. } | Self::Violated(_) | Self::Stuck(_) | Self::Reached(_) | Self::Hand(_) => {
-                None
-            }
+            Self::Decided { .. }
+            | Self::Violated(_)
+            | Self::Stuck(_)
+            | Self::Reached(_)
+            | Self::Hand(_)
+            | Self::Outage(_)
+            | Self::SlowWrite(_) => None,
         }
     }
 }
@@ -383,6 +403,15 @@ variants! {
         answered: ClientSelectorForm;
         /// The node or site that replies. Defaults to any node.
         node: NodeOrSiteForm.optional();
+    }
+    [EventPattern::Outage(outage)] => {
+        /// Counts the outages that last longer than this. Use `"at_most": 0` to limit the longest outage.
+        outage: DurationForm(Span(0), DURATION_MAX);
+    }
+    [EventPattern::SlowWrite(slow_write)] => {
+        /// Counts the writes that are not acknowledged within this time. Use `"at_most": 0` to limit the slowest
+        /// write.
+        slow_write: DurationForm(Span(0), DURATION_MAX);
     }
 }
 

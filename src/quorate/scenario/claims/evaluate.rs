@@ -134,6 +134,12 @@ impl Claim {
             let (what, at) = (plain(self.what.with_default_node(*node)), format!("{:.0}", at.as_ms()));
             return Some(words!("The goal is not reached because {what} at {at} ms.", what, at));
         }
+        if let EventPattern::Violated(Some(property)) = self.what
+            && *self == Self::once(self.what)
+        {
+            let text = || words!("Not yet: this run does not violate “{name}”.", name = property.name);
+            return hits.is_empty().then(text);
+        }
         let [from, by] = [self.from, self.by.unwrap_or_default()].map(|at| format_ms(Span(at.0)));
         let (what, count, found) = (plain(self.what), self.at_least, hits.len());
         let what = match (self.from > Time(0), self.by.is_some()) {
@@ -199,6 +205,8 @@ impl EventPattern {
             | Self::Decided { .. }
             | Self::Fault { .. }
             | Self::Hand(_)
+            | Self::Outage(_)
+            | Self::SlowWrite(_)
             | Self::Answered { .. } => Vec::new(),
         }
     }

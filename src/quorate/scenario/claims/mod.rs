@@ -6,5 +6,6 @@ pub(super) mod manual_effects;
 pub(super) mod occurrences;
 pub(super) mod replay;
 pub(super) mod review;
+pub(super) mod trial;
 pub(super) mod verify;
 mod wording;

@@ -2,10 +2,11 @@
 //! incrementally. A claim's time window is then found by binary search.
 
 use super::claim::{Claim, DecisionScope, EventPattern, FaultSelector};
-use crate::model::{NodeId, NodeSet, Outcome, PropertyStatus, Time};
+use crate::model::{NodeId, NodeSet, Outcome, PropertyStatus, Span, Time};
 use crate::scenario::format::{fault, manual_action};
 use crate::scenario::{resolve_node_or_site, site_member};
 use crate::sim::{Record, RecordDetail, RecordKind, SimulatedRun};
+use crate::verdict::{Outage, RequestSummary, RunSummary};
 use std::collections::BTreeMap;
 
 /// An event that a claim counts: its time, its event number and its node, if any.
@@ -128,6 +129,26 @@ impl OccurrenceIndex {
     }
 }
 
+/// Returns the outages that last longer than `limit`, with the time at which each exceeds it. One that outlasts the run
+/// counts by the run's end, unless the cluster is known to recover in time.
+pub(super) fn long_outages(summary: &RunSummary, limit: Span) -> impl Iterator<Item = (Time, &Outage)> {
+    let is_long = move |outage: &&Outage| {
+        let rest = if outage.end_event.is_some() { Some(Span(0)) } else { summary.recovery_time };
+        rest.is_none_or(|rest| outage.length().0 + rest.0 > limit.0)
+    };
+    summary.outages.iter().filter(is_long).map(move |own| ((own.start_time() + limit).min(summary.end), own))
+}
+
+/// Returns the writes that are not acknowledged within `limit`, with the time at which each exceeds it.
+pub(super) fn slow_writes(
+    summary: &RunSummary,
+    limit: Span,
+) -> impl Iterator<Item = (Time, &RequestSummary)> {
+    let writes = summary.requests.iter().filter(|request| request.is_write());
+    let due = writes.map(move |write| (write.operation.called + limit, write));
+    due.filter(|(due, write)| *due <= summary.end && write.succeeded_at().is_none_or(|at| at > *due))
+}
+
 /// Resolves a claim's node or site ID to a set of nodes. `None` means all nodes.
 fn resolve_nodes(id: Option<NodeId>, run: &dyn SimulatedRun) -> NodeSet {
     id.map_or(NodeSet::from_bits(u128::MAX), |id| resolve_node_or_site(id, &run.plan().topology.sites))
@@ -144,6 +165,8 @@ const fn record_kind_for(what: EventPattern) -> Option<RecordKind> {
         | EventPattern::Stuck(_)
         | EventPattern::Reached(_)
         | EventPattern::Hand(_)
+        | EventPattern::Outage(_)
+        | EventPattern::SlowWrite(_)
         | EventPattern::Answered { .. } => None,
     }
 }
@@ -179,11 +202,19 @@ impl OccurrenceList {
                 if name.is_none_or(|name| manual_action::ManualActionForm::tag(action) == name) {
                     // Delays and duplicates have no time of their own; they are counted at the start of the run.
                     let at = action.at().unwrap_or_default();
-                    list.add((at, run.trace().events_until(at), None));
+                    list.add_at(at, run);
                 }
             }
+        } else if let EventPattern::Outage(limit) = pattern {
+            long_outages(&RunSummary::of(run), limit).for_each(|(at, _)| list.add_at(at, run));
+        } else if let EventPattern::SlowWrite(limit) = pattern {
+            slow_writes(&RunSummary::of(run), limit).for_each(|(at, _)| list.add_at(at, run));
         }
         list
+    }
+
+    fn add_at(&mut self, at: Time, run: &dyn SimulatedRun) {
+        self.add((at, run.trace().events_until(at), None));
     }
 
     /// Inserts an occurrence in time order. Occurrences arrive nearly sorted, so this is faster than sorting.

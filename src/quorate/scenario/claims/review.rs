@@ -2,6 +2,7 @@
 
 use super::occurrences::OccurrenceIndex;
 use super::replay::{ClaimResult, EVENTS_PER_SLICE};
+use super::trial::GoalTrial;
 use super::wording::sites;
 use crate::model::Span;
 use crate::scenario::format::reader::format_ms;
@@ -58,11 +59,19 @@ pub(crate) fn check_story(scenario: &Scenario, run: &dyn SimulatedRun) -> Vec<St
 pub struct StoryChecker {
     /// The index of the run's events that the story's triggers and goals count, and whether indexing has finished.
     occurrences: (OccurrenceIndex, bool),
-    /// The indices of the story steps whose goals are reached by their solutions, among the goals checked so far.
-    solved_steps: Vec<usize>,
-    goals_checked: usize,
-    /// The run of the solution being checked, and its occurrence index once the run has ended.
-    solution_run: Option<(Box<dyn SimulatedRun>, Option<OccurrenceIndex>)>,
+    /// The story steps and candidates that have been judged so far, and whether each reaches its goal.
+    judged: Vec<((usize, Candidate), bool)>,
+    /// Whether solutions and attacks are run.
+    runs_trials: bool,
+    trial: Option<GoalTrial>,
+}
+
+/// A scenario that is judged by a goal in runs of its own.
+#[derive(Clone, Copy, PartialEq)]
+enum Candidate {
+    /// The unchanged lesson, if the goal has attacks.
+    Lesson,
+    Solution,
 }
 
 impl StoryChecker {
@@ -73,9 +82,9 @@ impl StoryChecker {
         claims.extend(scenario.goals().flat_map(|(_, goal)| &goal.claims));
         Self {
             occurrences: (OccurrenceIndex::new(&claims, run), false),
-            solved_steps: Vec::new(),
-            goals_checked: 0,
-            solution_run: None,
+            judged: Vec::new(),
+            runs_trials: true,
+            trial: None,
         }
     }
 
@@ -93,41 +102,37 @@ impl StoryChecker {
             *is_complete = occurrences.advance(run);
             return false;
         }
-        let Some((story_step, goal)) = scenario.goals().nth(self.goals_checked) else { return true };
-        if let Some(is_solved) = self.try_solution(scenario, goal) {
-            self.solved_steps.extend(is_solved.then_some(story_step));
-            (self.goals_checked, self.solution_run) = (self.goals_checked + 1, None);
+        let mut candidates = scenario.goals().filter(|_| self.runs_trials).flat_map(|(step, goal)| {
+            let lesson = goal.attacks.as_ref().map(|_| Candidate::Lesson);
+            lesson.into_iter().chain([Candidate::Solution]).map(move |candidate| (step, candidate, goal))
+        });
+        let Some((step, candidate, goal)) = candidates.nth(self.judged.len()) else { return true };
+        let result = match &mut self.trial {
+            Some(trial) => trial.advance().then(|| trial.is_passed()),
+            None => {
+                let copy = match candidate {
+                    Candidate::Lesson => Some(scenario.clone()),
+                    Candidate::Solution => scenario.solved(goal).filter(|solved| {
+                        forbidden_in_solution(scenario, goal, solved).is_none()
+                            && scenario.goal_error(goal, step).is_none()
+                    }),
+                };
+                self.trial = copy.and_then(|copy| GoalTrial::new(scenario, goal, &copy).ok());
+                self.trial.is_none().then_some(false)
+            }
+        };
+        if let Some(is_passed) = result {
+            self.judged.push(((step, candidate), is_passed));
+            self.trial = None;
         }
         false
-    }
-
-    /// Advances the check of a goal's solution. Returns whether the solution reaches the goal, or `None` if that is
-    /// not known yet.
-    fn try_solution(&mut self, scenario: &Scenario, goal: &Goal) -> Option<bool> {
-        match &mut self.solution_run {
-            None => {
-                self.solution_run = scenario.solved(goal).map(|solved| (solved.run(), None));
-                self.solution_run.is_none().then_some(false)
-            }
-            Some((run, occurrences @ None)) => {
-                let progress = run.advance(EVENTS_PER_SLICE);
-                if progress == Progress::Done {
-                    *occurrences =
-                        Some(OccurrenceIndex::new(&goal.remap_role_codes(scenario, &**run).claims, &**run));
-                }
-                (progress == Progress::TooLong || !is_short(&**run)).then_some(false)
-            }
-            Some((run, Some(occurrences))) => occurrences
-                .advance(&**run)
-                .then(|| goal.remap_role_codes(scenario, &**run).is_reached_with_index(occurrences, &**run)),
-        }
     }
 
     /// Returns a pass or fail result for each of the story's triggers, goals and solutions. Call this after
     /// `advance` has returned `true`.
     #[must_use]
     pub fn results(&self, scenario: &Scenario, run: &dyn SimulatedRun) -> Vec<StoryCheckResult> {
-        collect_results(scenario, run, &self.occurrences.0, &self.solved_steps)
+        collect_results(scenario, run, &self.occurrences.0, &self.judged)
     }
 
     /// Describes the first error that a completed check found, with its path in the scenario file. Errors include a
@@ -150,7 +155,7 @@ impl Scenario {
                 TOLD_MAX
             ));
         }
-        let mut review = StoryChecker { goals_checked: self.goals().count(), ..StoryChecker::new(self, run) };
+        let mut review = StoryChecker { runs_trials: false, ..StoryChecker::new(self, run) };
         while !review.advance(self, run) {}
         let mut checked = review.results(self, run).into_iter();
         let why = checked
@@ -169,13 +174,12 @@ impl Scenario {
     }
 }
 
-/// Returns the results of all checks of a story. `solved` lists the story steps whose goals are reached by their
-/// solutions.
+/// Returns the results of all checks of a story. `judged` holds the results of the trials.
 fn collect_results(
     scenario: &Scenario,
     run: &dyn SimulatedRun,
     occurrences: &OccurrenceIndex,
-    solved: &[usize],
+    judged: &[((usize, Candidate), bool)],
 ) -> Vec<StoryCheckResult> {
     let line = |step: Option<usize>,
                 field: &str,
@@ -266,10 +270,15 @@ fn collect_results(
                 words!("it has no condition yet"),
             ));
         } else if let ReaderTask::Reach(goal) = &step.task {
+            let passes = |candidate| judged.contains(&((number, candidate), true));
+            let is_reached = match goal.attacks {
+                Some(_) => passes(Candidate::Lesson),
+                None => goal.is_reached_with_index(occurrences, run),
+            };
             checked.push(line(
                 place,
                 "goal",
-                unless(!goal.is_reached_with_index(occurrences, run), StoryProblem::Reached),
+                unless(!is_reached, StoryProblem::Reached),
                 words!("The goal is not reached initially."),
                 words!("it is already reached without any changes"),
             ));
@@ -279,7 +288,7 @@ fn collect_results(
             checked.push(line(
                 place,
                 "solution",
-                unless(solved.contains(&number), StoryProblem::Unsolved),
+                unless(passes(Candidate::Solution), StoryProblem::Unsolved),
                 words!("The goal is reached."),
                 describe_solution_failure(scenario, goal, number),
             ));
@@ -288,10 +297,21 @@ fn collect_results(
     checked
 }
 
+/// Returns a field in which a solution exceeds its goal's limits. Without limits, it defines what is allowed.
+fn forbidden_in_solution(scenario: &Scenario, goal: &Goal, solved: &Scenario) -> Option<&'static str> {
+    let has_limits = goal.attacks.is_some() || goal.fault_limit.is_some() || !goal.fault_kinds.is_empty();
+    has_limits.then(|| scenario.first_forbidden_change(goal, solved))?
+}
+
 /// Returns the reason to report if the solution of a story step does not reach its goal.
 fn describe_solution_failure(scenario: &Scenario, goal: &Goal, step_index: usize) -> LocalizedText {
-    goal.solution.validation_error(scenario, step_index).map_or_else(
-        || words!("it is not reached"),
+    let forbidden = || forbidden_in_solution(scenario, goal, &scenario.solved(goal)?);
+    scenario.goal_error(goal, step_index).map_or_else(
+        || match forbidden() {
+            Some("faults") => words!("its faults are not within `fault_limit` and `fault_kinds`"),
+            Some(field) => words!("it changes `{field}`, which the reader may not", field),
+            None => words!("it is not reached"),
+        },
         |error| {
             LocalizedText::each(|lang| error.sentence(lang).trim_end_matches(lang.marks().stop).to_owned())
         },
@@ -360,7 +380,10 @@ pub fn grade_goals(lesson: &Scenario, copy: &Scenario) -> Vec<bool> {
     let run = run_for_goal_check(copy);
     let is_reached = |(_, goal): (usize, &Goal)| {
         lesson.first_forbidden_change(goal, copy).is_none()
-            && run.as_ref().is_some_and(|run| goal.remap_role_codes(lesson, &**run).is_reached(&**run))
+            && match goal.attacks {
+                Some(_) => GoalTrial::new(lesson, goal, copy).is_ok_and(|trial| trial.finish().is_passed()),
+                None => run.as_ref().is_some_and(|run| goal.remap_codes(lesson, &**run).is_reached(&**run)),
+            }
     };
     lesson.goals().map(is_reached).collect()
 }

@@ -113,6 +113,9 @@ impl EventPattern {
                     None => words!("{what} begins", what),
                 }
             }
+            Self::Outage(Span(0)) => words!("writes stop"),
+            Self::Outage(limit) => words!("an outage exceeds {limit} ms", limit = format_ms(limit)),
+            Self::SlowWrite(limit) => words!("a write takes over {limit} ms", limit = format_ms(limit)),
             Self::Hand(name) => manual_action::describe_kind(name),
             Self::Answered { client, node } => {
                 let who = match client {

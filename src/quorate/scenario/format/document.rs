@@ -181,7 +181,7 @@ document! {
 pub const EDITABLE_FIELDS: &[&str] = &marked::<{ count(GOAL_EDITABLE) }>(GOAL_EDITABLE);
 /// The fields that the second protocol of a side-by-side scenario sets separately.
 pub(in crate::scenario) const PER_PROTOCOL_FIELDS: [&str; count(PER_PROTOCOL)] = marked(PER_PROTOCOL);
-/// The fields that are adjusted when the node count changes, and that no goal lets the reader edit.
+/// The fields that are adjusted when the node count changes, and that only a goal's choice can change.
 pub(in crate::scenario) const TOPOLOGY_FIELDS: [&str; count(TOPOLOGY)] = marked(TOPOLOGY);
 /// The fields that define a scenario as the model of a real cluster.
 pub(in crate::scenario) const CLUSTER_MODEL_FIELDS: [&str; count(CLUSTER_MODEL)] = marked(CLUSTER_MODEL);
@@ -262,6 +262,10 @@ fn read_with_any_state(value: &Value) -> Result<Scenario, InputError> {
     let second = fields.get("beside").and_then(|place| default_second_scenario(&place, &run).ok());
     run.beside = second.map(|second| Box::new(SecondProtocol::from_scenario(second)));
     read_fields(&fields, &mut run)?;
+    if run.id == crate::scenario::LEVELS_ID || crate::scenario::levels::index_of(&run.id).is_some() {
+        // A file that began as a copy of a level is its author's own lesson.
+        run.id.clear();
+    }
     // State machines other than these two load on demand, through `catalogue::fill_checks`. It is always called
     // together with the registration of the readers, so the readers show whether those machines are available.
     if !matches!(MachineKind::of(&run.settings), MachineKind::Kv | MachineKind::Register) {
@@ -429,6 +433,8 @@ pub(in crate::scenario) struct LazyReaders {
     /// Reads the story into a scenario.
     read_story: fn(&Fields<'_>, &mut Scenario) -> Result<(), InputError>,
     read_claims: FieldReader<Vec<Claim>>,
+    /// The name and the JSON text of each level.
+    pub level_documents: &'static [(&'static str, &'static str)],
     /// Parses a story step's anchor, which specifies the point in the run at which the step is shown.
     pub read_anchor: fn(&JsonCursor<'_>, &Scenario, InputError) -> Result<Anchor, InputError>,
     /// Finds the position in a run that a story step's anchor refers to.
@@ -478,6 +484,7 @@ impl FunctionTable for LazyReaders {
         read_rare_fields: read_stage::<RARE>,
         read_story: read_stage::<LAST>,
         read_claims: |place, run| CLAIMS_FORM.read(place, run),
+        level_documents: crate::scenario::levels::DOCUMENTS,
         read_anchor: anchor::read,
         find_anchor: Anchor::find,
         read_link: |fragment| Some(super::link::from_link(fragment).ok()??.0),

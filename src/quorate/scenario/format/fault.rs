@@ -236,7 +236,8 @@ forms! {
 pub(in crate::scenario) const NODE_FAULT_KINDS: [&str; 3] = ["crash", "pause", "disk_stall"];
 
 /// Returns the phrase for a kind of fault, such as "a crash", for use in a sentence.
-pub(in crate::scenario) fn describe_kind(name: &str) -> LocalizedText {
+#[must_use]
+pub fn describe_kind(name: &str) -> LocalizedText {
     LocalizedText::from(FaultKindForm::said(name).unwrap_or(text!("a fault")))
 }
 

@@ -7,6 +7,7 @@
 //! #s=1.XY1…&goal=8&of=raft/leader-crash   what somebody tries for a goal, and the lesson that the goal is of
 //! #s=1.XY1…&original=raft/leader-crash    an edited copy, and the scenario that it is compared with
 //! #scenario=raft/sandbox&t=9000&live=1    a run that carries on from that moment, whatever its duration
+//! #levels                                 the path of levels, which begins with the tour
 //! ```
 //!
 //! Parsing tolerates the changes that email and chat clients make to links: line wrapping, percent-encoding and
@@ -21,7 +22,8 @@ use crate::model::{Span, Time, said};
 use crate::scenario::error::{FoundInput, InputError};
 use crate::scenario::words;
 use crate::scenario::{
-    DOCUMENT_MAX, DURATION_MAX, ID_MAX, LocalizedText, Scenario, from_json, gallery, to_json,
+    DOCUMENT_MAX, DURATION_MAX, ID_MAX, LEVELS_ID, LEVELS_TOUR_ID, LocalizedText, Scenario, from_json,
+    gallery, to_json,
 };
 use base64ct::{Base64UrlUnpadded, Encoding as _};
 use miniz_oxide::deflate::compress_to_vec;
@@ -108,8 +110,18 @@ pub fn link_has_original(fragment: &str) -> bool {
 pub fn is_live_link(fragment: &str) -> bool {
     match link_param(fragment, "live") {
         Some(value) => !["0", "false"].contains(&clean_param_value(&value).as_str()),
-        None => normalize_fragment(fragment).split('&').any(|field| clean_param_value(field) == "live"),
+        None => has_flag(fragment, "live"),
     }
+}
+
+/// Returns whether a URL fragment asks for the path of levels.
+#[must_use]
+pub fn is_levels_link(fragment: &str) -> bool {
+    has_flag(fragment, LEVELS_ID)
+}
+
+fn has_flag(fragment: &str, name: &str) -> bool {
+    normalize_fragment(fragment).split('&').any(|field| clean_param_value(field) == name)
 }
 
 /// Parses the original scenario that a fragment refers to, or returns `None` if there is no such parameter.
@@ -203,6 +215,9 @@ fn read_link(
         (None, None, Some(id)) => {
             gallery::read(&clean_param_value(&id)).ok_or_else(|| unknown_scenario_error(&id))?
         }
+        (None, None, None) if is_levels_link(fragment) => {
+            gallery::read(LEVELS_TOUR_ID).ok_or_else(|| unknown_scenario_error(LEVELS_TOUR_ID))?
+        }
         // An embed of another protocol has not loaded the first one.
         (None, None, None) if is_live_link(fragment) && PROTOCOLS[0].details().is_some() => {
             Scenario::sandbox(&PROTOCOLS[0])
@@ -228,15 +243,19 @@ pub fn protocols_in_link(fragment: &str) -> Vec<String> {
         None => link_param(fragment, "json").or_else(|| link_param(fragment, "scenario")),
     };
     let Some(text) = text else {
-        return Vec::from_iter(is_live_link(fragment).then(|| PROTOCOLS[0].id.to_owned()));
+        return Vec::from_iter(
+            (is_live_link(fragment) || is_levels_link(fragment)).then(|| PROTOCOLS[0].id.to_owned()),
+        );
     };
-    let known = gallery::documents().find(|(name, _)| *name == text);
-    let Ok(document) = parse(known.map_or(&text, |(_, document)| document)) else {
+    let Ok(document) = parse(gallery::document(&text).unwrap_or(&text)) else {
         return text.split_once('/').map(|(id, _)| id.to_owned()).into_iter().collect();
     };
     let beside = &document["beside"];
     let ids = [&document["protocol"], beside, &beside["protocol"]];
-    ids.into_iter().filter_map(|id| Some(id.as_str()?.to_ascii_lowercase())).collect()
+    let steps = document["story"].as_array().into_iter().flatten();
+    let choices = steps.filter_map(|step| step["choices"].as_array()).flatten();
+    let ids = ids.into_iter().chain(choices.map(|choice| &choice["set"]["protocol"]));
+    ids.filter_map(|id| Some(id.as_str()?.to_ascii_lowercase())).collect()
 }
 
 impl Scenario {
@@ -245,7 +264,8 @@ impl Scenario {
     pub fn leads_to(&self) -> Option<Self> {
         let named = format!("scenario={}", self.next);
         let fragment = self.next.split_once('#').map_or(named.as_str(), |(_, fragment)| fragment);
-        (READERS.get().filter(|_| !self.next.is_empty())?.read_link)(fragment)
+        let next = (READERS.get().filter(|_| !self.next.is_empty())?.read_link)(fragment)?;
+        Some(self.level_for_same_reader(next))
     }
 }
 

@@ -23,21 +23,27 @@
 
 pub(super) mod anchor;
 pub(super) mod annotations;
+pub(super) mod attacks;
 pub(super) mod handout;
+pub(super) mod permissions;
 pub(super) mod placement;
 pub(super) mod solution;
 pub(super) mod trigger;
 pub(super) mod unfit;
 
 use super::claims::claim::CLAIMS_FORM;
-use super::format::document::{self, EDITABLE_FIELDS, TOPOLOGY_FIELDS, to_json};
+use super::format::document::{self, EDITABLE_FIELDS, PER_PROTOCOL_FIELDS, to_json};
+use super::format::fault::FaultKindForm;
 use super::format::field_flags::{ALIAS, ANNOTATION, DISPLAY_ONLY, GOAL_EDITABLE, TOPOLOGY};
 use super::format::form::*;
 use super::{
-    ANSWERS_MAX, CAPTION_CHARS_MAX, Claim, DIFFICULTY_MAX, FoundInput, GOALS_MAX, STORY_STEPS_MAX, View,
+    ANSWERS_MAX, CAPTION_CHARS_MAX, CHOICES_MAX, Claim, DIFFICULTY_MAX, FAULTS_MAX, FoundInput, GOALS_MAX,
+    STORY_STEPS_MAX, View,
 };
 use crate::model::{Lang, NodeSet};
 use crate::script;
+use attacks::{Attacks, AttacksForm};
+use permissions::{GoalChoice, has_contested_field};
 use serde_json::{Map, Value};
 use trigger::{StoryTrigger, Trigger, TriggerForm};
 use unfit::{UNFIT_IN_STEP_FORM, UnfitPart};
@@ -102,10 +108,18 @@ impl Question {
 }
 
 /// An outcome that the reader must achieve by editing the scenario.
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub struct Goal {
     /// The claims that must all hold. A goal without claims is a draft and is not shown.
     pub claims: Vec<Claim>,
+    /// The opponent. If there is one, the claims must hold in each of its attacks instead of in the reader's run.
+    pub attacks: Option<Attacks>,
+    /// The prepared changes of which the reader may pick one.
+    pub choices: Vec<GoalChoice>,
+    /// The most faults that the reader may add.
+    pub fault_limit: Option<u32>,
+    /// The kinds of fault that the reader may add, or none to allow all.
+    pub fault_kinds: Vec<&'static str>,
     /// The difficulty, from 1 to 3.
     pub grade: u8,
     /// A hint for the reader.
@@ -118,6 +132,11 @@ pub struct Goal {
     pub why: LocalizedText,
 }
 
+/// The field of a solution that holds the number of its choice, counting from 1.
+pub const CHOICE_FIELD: &str = "choice";
+/// The scenario fields that a choice may set, although the reader cannot edit them.
+const CHOICE_ONLY_FIELDS: &[&str] = &["protocol", "sites", "latencies", "priorities", "leader"];
+
 /// A goal's solution, given as new values for top-level scenario fields. A `null` value means that the reader may
 /// change the field, but the solution does not.
 #[derive(Clone, Debug, PartialEq, Default)]
@@ -129,14 +148,12 @@ impl Solution {
         self.0.keys().map(String::as_str)
     }
 
-    /// Returns the error if the solution cannot be applied to `scenario`. The error's path names the given story step.
-    pub(super) fn validation_error(&self, scenario: &Scenario, step: usize) -> Option<InputError> {
-        let error = self.apply_to(scenario).err()?;
-        Some(JsonCursor::with_path(&format!("story[{step}].solution"), &Value::Null).prefix_error_path(error))
-    }
-
     /// Returns `scenario` with the solution applied, and without its story and other annotations.
     pub(super) fn apply_to(&self, scenario: &Scenario) -> Result<Scenario, InputError> {
+        self.apply(scenario, false)
+    }
+
+    fn apply(&self, scenario: &Scenario, recomputes_thresholds: bool) -> Result<Scenario, InputError> {
         let source = self.0.get(script::ID).filter(|source| !source.is_null());
         let rewritten = source.and_then(|source| {
             scenario.with_script_of(&super::script::minimal_script_scenario(source).ok()?)
@@ -146,7 +163,10 @@ impl Solution {
         let mut document =
             serde_json::from_str(&to_json(&scenario.without_annotations())).unwrap_or_default();
         if let Value::Object(fields) = &mut document {
-            let changed = self.0.iter().filter(|(_, value)| !value.is_null());
+            if self.0.get("protocol").is_some_and(|id| id != scenario.entry.id) {
+                fields.retain(|name, _| !PER_PROTOCOL_FIELDS.contains(&name.as_str()));
+            }
+            let changed = self.0.iter().filter(|(name, value)| !value.is_null() && *name != CHOICE_FIELD);
             for (name, value) in changed {
                 // The solution may have another number of nodes.
                 if name == "weights" {
@@ -157,6 +177,8 @@ impl Solution {
         }
         let mut solved = document::read(&document)?.with_site_order(&scenario.site_names());
         if self.0.get("thresholds").is_none_or(Value::is_null)
+            && !recomputes_thresholds
+            && solved.entry == scenario.entry
             && solved.thresholds.len() == scenario.thresholds.len()
         {
             // Changing a weight leaves the thresholds as they are; otherwise they would be recomputed from
@@ -171,14 +193,40 @@ impl Scenario {
     /// This scenario with a goal's solution applied; `None` if the solution is no longer valid for it.
     #[must_use]
     pub fn solved(&self, goal: &Goal) -> Option<Self> {
-        goal.solution.apply_to(self).ok()
+        self.try_solve(goal).ok()
     }
 
-    /// Returns the error for the first solution that cannot be applied to this scenario, or `None` if all are
+    fn try_solve(&self, goal: &Goal) -> Result<Self, InputError> {
+        let number = goal.solution.0.get(CHOICE_FIELD).filter(|number| !number.is_null());
+        let index =
+            number.map(|own| JsonCursor::with_path(CHOICE_FIELD, own).read_u32(1, goal.choices.len() as u32));
+        let chosen =
+            index.transpose()?.map(|number| self.with_choice(goal, number as usize - 1)).transpose()?;
+        let base = chosen.as_ref().unwrap_or(self);
+        goal.solution.apply(base, goal.recomputes_thresholds(base))
+    }
+
+    /// Returns the error if a choice, an attack or the solution of a story step's goal is not valid for this scenario.
+    pub(super) fn goal_error(&self, goal: &Goal, step: usize) -> Option<InputError> {
+        let within = |field: &str, error| {
+            JsonCursor::with_path(&format!("story[{step}]{field}"), &Value::Null).prefix_error_path(error)
+        };
+        let attack_error =
+            |repair: &Self| Some(within("", goal.attacks.as_ref()?.against(self, repair).err()?));
+        let choice_error = |index| match self.with_choice(goal, index) {
+            Ok(chosen) => attack_error(&chosen),
+            Err(error) => Some(within(&format!(".choices[{index}].set"), error)),
+        };
+        attack_error(self)
+            .or_else(|| (0..goal.choices.len()).find_map(choice_error))
+            .or_else(|| Some(within(".solution", self.try_solve(goal).err()?)))
+    }
+
+    /// Returns the error for the first goal that cannot be applied to this scenario, or `None` if all are
     /// valid. Such a file still opens, so that its author can fix it.
     #[must_use]
     pub fn invalid_solution(&self) -> Option<InputError> {
-        self.goals().find_map(|(story_step, goal)| goal.solution.validation_error(self, story_step))
+        self.goals().find_map(|(story_step, goal)| self.goal_error(goal, story_step))
     }
 
     /// Returns a copy without the story and the link to the next lesson, for analyses that only need the run.
@@ -209,26 +257,6 @@ impl Scenario {
             ReaderTask::Answer(question) => Some((place, question)),
             ReaderTask::Reach(_) | ReaderTask::Listen => None,
         })
-    }
-
-    /// Returns the first scenario field that the reader's edited `copy` changes although the goal does not allow it.
-    #[must_use]
-    pub fn first_forbidden_change(&self, goal: &Goal, copy: &Self) -> Option<&'static str> {
-        let may: Vec<_> = goal.solution.fields().collect();
-        self.changed_beside(&may, copy).or_else(|| self.changed_topology(copy))
-    }
-
-    /// Returns the first topology field that `copy` changes, ignoring adjustments to a different set of nodes. No
-    /// goal allows such a change, but a link can contain one.
-    pub(crate) fn changed_topology(&self, copy: &Self) -> Option<&'static str> {
-        let is_changed = |field: &&str| {
-            document::differs(field, self, copy) && {
-                let mut fitted = Self { weights: copy.weights.clone(), ..self.without_annotations() };
-                fitted.normalize_topology();
-                document::differs(field, &fitted, copy)
-            }
-        };
-        TOPOLOGY_FIELDS.into_iter().find(is_changed)
     }
 
     /// Returns the first field that `copy` changes and that is not listed in `may`.
@@ -271,6 +299,7 @@ impl StoryStep {
 const STEPS_FORM: ListForm<StoryStepForm> = ListForm(StoryStepForm, 0, STORY_STEPS_MAX);
 const ANSWERS_FORM: ListForm<AnswerChoiceForm> = ListForm(AnswerChoiceForm, 2, ANSWERS_MAX);
 const CAPTION_FORM: LocalizedTextForm = LocalizedTextForm(CAPTION_CHARS_MAX);
+const SOLUTION_FORM: SolutionForm = SolutionForm(&[CHOICE_FIELD]);
 const VIEW_FORM: ChoiceForm<View, 3> = ChoiceForm(View::NAMED);
 
 object! {
@@ -310,6 +339,23 @@ object! {
         /// is skipped.
         goal: CLAIMS_FORM.optional(), in task: [ReaderTask::Reach(Goal { claims: goal, .. })],
             absent if answers.is_some() => words!("omitted, because `answers` is set");
+        /// A sweep of faults with which the reader's run is attacked. The claims in `goal` must hold in every attack.
+        attacks: AttacksForm.optional(), in task: [ReaderTask::Reach(Goal { attacks: Some(attacks), .. })],
+            absent if goal.is_none() => describe_field_dependency("goal");
+        /// Prepared changes, of which the reader may pick one.
+        choices: ListForm(GoalChoiceForm, 2, CHOICES_MAX).or_dynamic_default(Vec::new()),
+            in task: [ReaderTask::Reach(Goal { choices, .. })],
+            absent if goal.is_none() => describe_field_dependency("goal");
+        /// The most faults that the reader may add. A fault of a whole site counts once.
+        fault_limit: IntegerForm(1, FAULTS_MAX as u32).optional(),
+            in task: [ReaderTask::Reach(Goal { fault_limit: Some(fault_limit), .. })],
+            absent if goal.is_none() => describe_field_dependency("goal"),
+            wrong if fault_limit.is_some() && attacks.is_some() => describe_conflict_with_attacks();
+        /// The kinds of fault that the reader may add. Defaults to all kinds.
+        fault_kinds: ListForm(FaultKindNameForm, 1, FaultKindForm::TAGS.len()).or_dynamic_default(Vec::new()),
+            in task: [ReaderTask::Reach(Goal { fault_kinds, .. })],
+            absent if goal.is_none() => describe_field_dependency("goal"),
+            wrong if !fault_kinds.is_empty() && attacks.is_some() => describe_conflict_with_attacks();
         /// The difficulty of the goal.
         grade: IntegerForm(1, DIFFICULTY_MAX).or(1), in task: [ReaderTask::Reach(Goal { grade, .. })],
             absent if goal.is_none() => describe_field_dependency("goal");
@@ -320,9 +366,12 @@ object! {
         secret: BoolForm.or(false), in task: [ReaderTask::Reach(Goal { secret, .. })],
             absent if goal.is_none() => describe_field_dependency("goal");
         /// Scenario fields, set to values that reach the goal. The reader may change only these fields. Use
-        /// `null` for a field that is editable but that the solution does not change.
-        solution: SolutionForm.optional(), in task: [ReaderTask::Reach(Goal { solution, .. })],
-            absent if goal.is_none() => describe_field_dependency("goal");
+        /// `null` for a field that is editable but that the solution does not change. `choice` is the number of one
+        /// of the `choices`, counting from 1.
+        solution: SOLUTION_FORM.optional(), in task: [ReaderTask::Reach(Goal { solution, .. })],
+            absent if goal.is_none() => describe_field_dependency("goal"),
+            wrong if solution.as_ref().is_some_and(|own| has_contested_field(own, &choices, attacks.is_some())) =>
+                words!("without the fields that `choices` or `attacks` set (`attacks` alone sets `faults` and `seed`)");
         /// An explanation of why the solution works, shown once the goal is reached.
         why: CAPTION_FORM.or(LocalizedText::default()), in task: [ReaderTask::Reach(Goal { why, .. })],
             absent if goal.is_none() => describe_field_dependency("goal");
@@ -334,8 +383,8 @@ object! {
             (Some(answers), _) => ReaderTask::Answer(Question { answers, then }),
             (None, Some(claims)) => {
                 // A goal requires its solution.
-                let solution = solution.map_or_else(|| SolutionForm.read_field(&fields, "solution", run), Ok)?;
-                ReaderTask::Reach(Goal { claims, grade, hint, secret, solution, why })
+                let solution = solution.map_or_else(|| SOLUTION_FORM.read_field(&fields, "solution", run), Ok)?;
+                ReaderTask::Reach(Goal { claims, attacks, choices, fault_limit, fault_kinds, grade, hint, secret, solution, why })
             }
             (None, None) => ReaderTask::Listen,
         };
@@ -353,7 +402,25 @@ object! {
     }
 }
 
+object! {
+    /// A prepared change that a goal offers.
+    struct GoalChoiceForm: GoalChoice, |fields, run|
+    [GoalChoice { say, set }] => {
+        /// The label.
+        say: CAPTION_FORM, wrong if is_blank(&say) => words!("a sentence");
+        /// The new values of scenario fields. Omit it for the choice that changes nothing.
+        set: SolutionForm(CHOICE_ONLY_FIELDS).or_dynamic_default(Solution::default());
+    }
+}
+
 forms! {
+    /// The name of a kind of fault.
+    struct FaultKindNameForm: &'static str {
+        read(place, _) => Ok(FaultKindForm::TAGS[place.read_choice(FaultKindForm::TAGS)?]);
+        write(name, _) => (*name).into();
+        schema(_) => schema::string_enum(FaultKindForm::TAGS);
+    }
+
     /// The story of a scenario whose other fields have been read.
     pub(super) struct StoryForm: Vec<StoryStep> {
         read(place, run) => {
@@ -389,10 +456,10 @@ forms! {
         }));
     }
 
-    /// New values for fields of the document. [`StoryForm`] checks that it is still valid with them.
-    struct SolutionForm: Solution {
+    /// New values for the editable fields of the document, and for these others. They are checked when they are used.
+    struct SolutionForm(others: &'static [&'static str]): Solution {
         read(place, _) => {
-            place.read_fields(EDITABLE_FIELDS)?;
+            place.read_fields(&[others, EDITABLE_FIELDS].concat())?;
             let solution = Solution(place.value().and_then(Value::as_object).cloned().unwrap_or_default());
             if solution.0.is_empty() {
                 return Err(place.error(words!("an object that changes at least one field")));
@@ -401,16 +468,20 @@ forms! {
         };
         write(solution, _) => {
             let mut out = OrderedJsonObject::default();
-            let fields = EDITABLE_FIELDS.iter().filter_map(|name| Some((*name, solution.0.get(*name)?)));
+            let fields = others.iter().chain(EDITABLE_FIELDS).filter_map(|name| Some((*name, solution.0.get(*name)?)));
             fields.for_each(|(name, value)| out.put(name, Json::from(value.clone())));
             out.into()
         };
-        schema(_) => schema::object(EDITABLE_FIELDS.iter().map(|&name| (name, format!("The new `{name}`, or `null`."), json!({}))), false);
+        schema(_) => schema::object(others.iter().chain(EDITABLE_FIELDS).map(|&name| (name, format!("The new `{name}`, or `null`."), json!({}))), false);
     }
 }
 
 fn describe_valid_trigger() -> LocalizedText {
     words!("a claim that an event occurs, with no `at_most` limit")
+}
+
+fn describe_conflict_with_attacks() -> LocalizedText {
+    words!("omitted, because `attacks` is set")
 }
 
 fn is_blank(sentence: &LocalizedText) -> bool {

@@ -8,6 +8,7 @@ use crate::session::changes::{EditScope, PlayheadContext};
 use crate::session::reconcile::apply_and_reconcile;
 use crate::session::{Applied, GestureId, Rejected, Selection, Session, bounds, fork};
 use crate::sim::{Fault, FaultKind, random_faults};
+use std::rc::Rc;
 
 /// The gesture ID that groups the edits of one [`Edit::Faults`](super::Edit::Faults) into one undo entry. The two IDs above
 /// it are for typing in a script.
@@ -63,6 +64,16 @@ impl FaultEdit {
         Self::Start { kind: FaultKind::Pause { node }, duration: Some(Self::WINDOW), is_selected: false }
     }
 
+    /// Returns the kind of the fault that this edit starts at the playhead, as named in scenario files.
+    #[must_use]
+    pub fn started_kind(&self) -> Option<&'static str> {
+        if let Self::Start { kind, .. } = self {
+            Some(kind.name())
+        } else {
+            matches!(self, Self::CrashUnsent(_)).then_some("crash")
+        }
+    }
+
     const fn scope(&self) -> EditScope {
         match self {
             Self::Start { .. } | Self::CrashUnsent(_) | Self::Recover(_) => EditScope::FromPlayhead,
@@ -109,6 +120,9 @@ impl Session {
         edit: &FaultEdit,
         gesture: Option<GestureId>,
     ) -> Result<Applied, Rejected> {
+        if self.has_fault_limit() && edit.started_kind().is_some() {
+            return self.edit_faults_at_playhead(std::slice::from_ref(edit));
+        }
         let applied =
             self.edit_focused_side(edit.scope(), gesture, &|scenario, now| edit.apply(scenario, now))?;
         if applied != Applied::Unchanged
@@ -120,15 +134,31 @@ impl Session {
         Ok(applied)
     }
 
-    /// Applies the edits as one live action or, if actions are not live, as what-ifs that are undone together.
+    /// Applies the edits as one action or, if they are what-ifs, as several that are undone together. If a goal's fault
+    /// limit would be exceeded, the new faults replace the reader's earlier ones.
     pub(super) fn edit_faults_at_playhead(&mut self, edits: &[FaultEdit]) -> Result<Applied, Rejected> {
-        if self.are_actions_live() {
-            let side = Some(self.focused_side);
+        if self.are_actions_live() || self.has_fault_limit() {
+            let (side, mut edits) = (Some(self.focused_side), edits.to_vec());
+            for edit in edits.iter_mut().filter(|_| self.has_fault_limit()) {
+                // A reader who has only a few faults gets the most out of each.
+                if let FaultEdit::Start { kind: FaultKind::Crash { .. }, duration, .. } = edit {
+                    *duration = None;
+                }
+            }
+            let goal = self.lesson_and_goal().map(|(_, goal)| (Rc::clone(self.origin()), goal.clone()));
             return self.try_edit_with(EditScope::FromPlayhead, None, |before, now| {
-                edits.iter().fold(None, |after, edit| {
-                    let apply = |scenario: &mut Scenario| edit.apply(scenario, now);
-                    apply_and_reconcile(after.as_ref().unwrap_or(before), side, false, apply).or(after)
-                })
+                let apply_all = |before: &Scenario, only_new: bool| {
+                    let edits = edits.iter().filter(|edit| !only_new || edit.started_kind().is_some());
+                    edits.fold(None, |after, edit| {
+                        let apply = |scenario: &mut Scenario| edit.apply(scenario, now);
+                        apply_and_reconcile(after.as_ref().unwrap_or(before), side, false, apply).or(after)
+                    })
+                };
+                let after = apply_all(before, false)?;
+                let exceeded = goal.filter(|(lesson, goal)| lesson.exceeds_fault_limits(goal, &after));
+                let fresh =
+                    exceeded.map(|(lesson, _)| Scenario { faults: lesson.faults.clone(), ..before.clone() });
+                fresh.and_then(|fresh| apply_all(&fresh, true)).or(Some(after))
             });
         }
         let mut result = Ok(Applied::Unchanged);

@@ -48,8 +48,7 @@ fn the_first_minute_comes_to_its_crash_and_every_sentence_can_be_read() {
     for (text, ms, _) in &said[1..said.len() - 1] {
         assert!(*ms >= crate::tell::reading_ms(text), "{ms} ms: {text}");
     }
-    let (goal, trial) = session.trial().expect("a goal");
-    assert!(!trial.is_reached() && trial.number == (0, 3), "{goal:?}");
+    assert_eq!(session.origin().leads_to().and_then(|next| next.level_index()), Some(0));
 }
 
 #[test]

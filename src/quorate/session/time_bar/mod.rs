@@ -186,6 +186,13 @@ impl Session {
         }
     }
 
+    /// Keeps the bar on the write that is acknowledged at `at`, if there is one. An earlier outage would hide it.
+    pub(super) fn show_write_ending_at(&mut self, at: Time) {
+        let summary = RunSummary::of(self.run());
+        let write = summary.requests.iter().find(|own| own.is_write() && own.succeeded_at() == Some(at));
+        self.time_bar.selected = write.map(|write| (write.into(), at));
+    }
+
     /// Lets the bar follow the playhead again. A replay that is playing first returns to the running cluster.
     pub(super) fn leave_time_bar(&mut self) {
         self.finish_replay();

@@ -18,7 +18,7 @@ for (const viewport of [{ width: 1440, height: 900 }, { width: 390, height: 844 
     await page.goto("./#scenario=raft/leader-crash");
     await dialogOf(page, "Scenarios");
     await expect(shelf(page, "Sandbox").locator(".gallery-card")).toHaveCount(1);
-    await expect(shelf(page, "Start here").getByRole("button")).toHaveCount(3);
+    await expect(shelf(page, "Learn in 8 levels").getByRole("button")).toHaveCount(9);
     await expect(dialog(page).getByRole("button", { name: /^Play / })).toHaveCount(protocols.length);
     await expect(shelf(page, "Byzantine fault tolerance").getByRole("button", { name: /^Play / })).toHaveCount(2);
     await dialog(page).getByRole("button", { name: /^Paxos (?!Commit).*scenarios$/ }).click();

@@ -6,7 +6,7 @@ import { frameOf, run, test } from "../../support/article.mjs";
 import { installClock, runClockUntil } from "../../support/clock.mjs";
 import { expect } from "../../support/page.mjs";
 import { DIST, SUB_PATH } from "../../support/server.mjs";
-import { linkTo, node, traceAfter, traceOf } from "../../support/steps.mjs";
+import { linkTo, node, traceAfter, tourWithGoals, traceOf } from "../../support/steps.mjs";
 
 /** Code that embeds share with these parts may be packed into their files. `watchCode` checks what the files contain. */
 const SHARED_PARTS = ["player", "sandbox"];
@@ -126,8 +126,7 @@ test("further protocols are fetched when they are opened, and all of them to sug
 
 test("a lesson leads on to one of another protocol", async ({ page }) => {
   const parts = watchParts(page);
-  const lesson = JSON.parse(readFileSync(new URL("../../../../src/protocols/raft/scenarios/in-both.json", import.meta.url), "utf8"));
-  await page.goto(`./?embed#scenario=raft/in-both&open=present&goal=${lesson.story.length - 1}`);
+  await page.goto(`./?embed#json=${encodeURIComponent(tourWithGoals())}&open=present&goal=10`);
   await traceOf(page);
   const title = await page.title();
   await expect(async () => {

@@ -8,7 +8,7 @@ import { pathToFileURL } from "node:url";
 import { EXAMPLES, serveHost } from "../../support/hosts.mjs";
 import { expect, test as base } from "../../support/page.mjs";
 import { DIST } from "../../support/server.mjs";
-import { node, traceOf } from "../../support/steps.mjs";
+import { node, tourWithGoals, traceOf } from "../../support/steps.mjs";
 
 const HOME = "https://example.org/quorate/";
 const html = (body, script, head = "") => `<!DOCTYPE html><html lang="en"><meta charset="utf-8"><title>A talk</title>${head}
@@ -39,7 +39,7 @@ const frameOf = (page, place = 0) => run(page, place).locator("iframe").contentF
 const sentence = (page, place = 0) => frameOf(page, place).getByRole("heading", { level: 2 });
 const isPaused = (page, place) => expect.poll(() => run(page, place).evaluate((run) => run.paused));
 
-/** How the sentences of `raft/in-both` begin: a question and its answer are among them, and the last three are goals. */
+/** How the sentences of Raft's released tour begin: a question and its answer are among them, and the last three are goals. */
 const STORY = [
   "Servers can crash", "The servers need a leader", "S1 gets 3 of 5", "A client writes", "Later,", "S1 crashes", "Only two servers",
   "Three servers stored", "S3 has copied", "Your turn", "Give S1", "Now break Raft",
@@ -116,7 +116,7 @@ test("a run takes the page's accent colour, as far as it is readable", async ({ 
 });
 
 test("steps lead through a story, past its question and its goals, and end on both sides", { tag: "@full" }, async ({ page, show }) => {
-  await show(`<quorate-run scenario="raft/in-both"></quorate-run>`);
+  await show(`<quorate-run scenario='${tourWithGoals().replaceAll("'", "&#39;")}'></quorate-run>`);
   const step = (by) => run(page).evaluate((run, by) => run.step(by).then(({ moved }) => moved, ({ message }) => message), by);
   expect(await step(-1)).toBe(false);
   for (const next of STORY.slice(1)) {

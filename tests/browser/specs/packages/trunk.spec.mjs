@@ -41,7 +41,7 @@ test("`trunk serve` opens on a running cluster, and gives the native traces", { 
     const address = await addressOf(trunk);
     expect(address, output).toBeDefined();
     await page.goto(address);
-    await expect(page.getByRole("button", { name: "Tour", exact: true })).toBeVisible();
+    await expect(page.getByRole("button", { name: "Learn in 8 levels", exact: true })).toBeVisible();
     for (const { name, digest } of [GALLERY[0], GALLERY.at(-1)]) {
       expect(await open(page, `${address}#scenario=${name}`), name).toBe(digest);
     }

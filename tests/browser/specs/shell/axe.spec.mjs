@@ -28,11 +28,15 @@ for (const look of [{ colorScheme: "light", locale: "en-GB" }, { colorScheme: "d
       const page = await visitor(look);
       await page.goto("./#scenario=raft/in-both");
       await traceOf(page);
-      for (const [view, turns] of [["as it opens", 0], ["a vote", 2], ["a question", 3], ["a goal", 5]]) {
+      for (const [view, turns] of [["as it opens", 0], ["a vote", 2], ["a question", 3]]) {
         for (let turn = 0; turn < turns; turn += 1) await page.keyboard.press("PageDown");
         await settled(page);
         await check(page, view);
       }
+      await page.goto("./#scenario=levels/5&goal=1");
+      await page.getByRole("button", { name: either("Attack my cluster", "攻击我的集群") }).click();
+      await expect(page.locator(".say-words.broken")).toBeVisible();
+      await check(page, "a goal");
     });
 
     test("the sandbox", async ({ visitor }) => {

@@ -38,7 +38,7 @@ test("the one file opens from a disk: the minute is told, the workbench works", 
   const file = pathToFileURL(join(DIST, "quorate.html")).href;
   await installClock(page);
   await page.goto(file);
-  await page.getByRole("button", { name: "Tour", exact: true }).click();
+  await page.getByRole("button", { name: "Learn in 8 levels", exact: true }).click();
   await expect(page.getByRole("heading", { level: 2 })).toHaveText(/^Servers can crash/);
   await runClockUntil(page, () => page.getByRole("heading", { level: 2, name: /^Servers can crash/ }).isHidden());
   await expect(page.getByRole("heading", { level: 2 })).not.toHaveText(/^Servers can crash/);

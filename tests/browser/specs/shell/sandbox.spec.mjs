@@ -317,10 +317,10 @@ test("with reduced motion the first screen waits, and leads to the tour and back
   await press(page, "Step");
   await expect.poll(() => now(page)).toBeGreaterThan(0);
   expect(await page.evaluate(() => [location.hash, localStorage.getItem("quorate.session")])).toEqual(["", null]);
-  await button(page, "Tour").click();
+  await button(page, "Learn in 8 levels").click();
   await expect(page).toHaveURL(/#scenario=raft\/in-both/);
   await page.goBack();
-  await expect(button(page, "Tour")).toBeVisible();
+  await expect(button(page, "Learn in 8 levels")).toBeVisible();
 });
 
 test("a shared link opens at the same moment and carries on, and so does the next visit", { tag: "@full" }, async ({ visitor }) => {

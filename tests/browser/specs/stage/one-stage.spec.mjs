@@ -265,7 +265,8 @@ test("a card says what its scenario teaches, under the name that the page then s
   const marks = await cards.evaluateAll((all) => all.map((card) => card.querySelector(".story-mark") !== null));
   expect(marks).toEqual(marks.toSorted((one, other) => other - one));
   expect(new Set(marks).size).toBe(2);
-  const card = page.getByRole("region", { name: "Start here" }).getByRole("button", { name: /^Split brain and lost writes/ });
+  await page.getByRole("button", { name: /^Primary and backups /, expanded: false }).click();
+  const card = page.getByRole("button", { name: /^Split brain and lost writes/ });
   await expect(card.locator(".gallery-text")).toContainText(/primar/i);
   await card.click();
   await expect(page.getByRole("banner")).toContainText("Split brain and lost writes");

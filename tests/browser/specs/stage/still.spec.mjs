@@ -66,22 +66,22 @@ for (const [width, height] of [[390, 844], [320, 568]]) {
   });
 }
 
-test("the tour ends in the sandbox, on a phone too", { tag: "@full" }, async ({ page }) => {
+test("the tour of another protocol than Raft ends in the sandbox, on a phone too", async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 760 });
-  await page.goto("./");
+  await page.goto("./#scenario=paxos/sandbox&live=1");
   await button(page, "Tour").click();
-  await expect(page).toHaveURL(/#scenario=raft\/in-both/);
+  await expect(page).toHaveURL(/#scenario=paxos\/adopts/);
   const sentence = page.locator(".say h2");
-  await expect(sentence).toContainText("Servers can crash");
-  while (!(await sentence.innerText()).startsWith("Now break Raft")) {
+  while (!(await page.getByText(/^Your turn: (\d) of \1$/).isVisible())) {
     const before = await sentence.innerText();
     await page.keyboard.press("PageDown");
     await expect(sentence).not.toHaveText(before, { useInnerText: true });
+    await settled(page);
   }
   await page.getByText("Hint", { exact: true }).click();
   await button(page, "Show a solution").click();
   await button(page, "Try it in the sandbox").click();
-  await expect(page).toHaveTitle(/^Raft sandbox/);
+  await expect(page).toHaveTitle(/^Paxos sandbox/);
   await expect(button(page, "Tour")).toBeVisible();
 });
 
