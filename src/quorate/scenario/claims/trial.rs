@@ -133,8 +133,8 @@ fn first_failure(claims: &[Claim], run: &dyn SimulatedRun) -> Option<(Time, Loca
 
 /// Describes the outage, write or violation that occurs at `at`, with the time by which all of it has happened.
 fn describe_excess(what: EventPattern, at: Time, run: &dyn SimulatedRun) -> Option<(Time, LocalizedText)> {
-    // Rounding up keeps a length above the limit that it exceeds.
-    let ms = |length: Span| length.0.div_ceil(1_000);
+    // The time bar beside the sentence rounds in the same way.
+    let ms = |length: Span| (length.0 + 500) / 1_000;
     if let EventPattern::Outage(limit) = what {
         let summary = RunSummary::of(run);
         let (_, own) = long_outages(&summary, limit).find(|(own, _)| *own == at)?;
