@@ -4,7 +4,7 @@ use super::parameters::{S1, headline, reply, set, told};
 use crate::support::session::Apply;
 use quorate::explain::{RunFact, facts};
 use quorate::model::{self, Lang, NodeId, NodeSet, Time};
-use quorate::scenario::{GalleryTour, Parameter, find};
+use quorate::scenario::{Parameter, find};
 use quorate::session::{Edit, FaultEdit, Playback, Session, SessionLoader};
 use quorate::sim::{Fault, FaultKind, Operation};
 use quorate::tell::Reader;
@@ -60,8 +60,7 @@ fn add(session: &mut Session, kind: FaultKind, from: u64, until: u64) {
 #[test]
 fn the_smallest_quorum_that_is_reported_is_the_smallest_of_all_sets_of_nodes() {
     let mut reported = 0;
-    for scenario in GalleryTour::Start.scenarios().into_iter().filter(|scenario| scenario.rules().len() == 1)
-    {
+    for scenario in super::first_stories().into_iter().filter(|scenario| scenario.rules().len() == 1) {
         for (node, step) in scenario.nodes().flat_map(|node| [(node, 1), (node, 2)]) {
             let mut session = told(scenario);
             set(&mut session, Parameter::Weight(node), u64::from(scenario.weights[node.index()]) + step);

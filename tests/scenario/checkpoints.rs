@@ -2,7 +2,7 @@
 
 use quorate::check::resume;
 use quorate::model::Time;
-use quorate::scenario::{GalleryTour, Parameter, Scenario, find, gallery};
+use quorate::scenario::{Parameter, Scenario, find, gallery};
 use quorate::sim::{Progress, SimulatedRun};
 use quorate::verdict::RunSummary;
 
@@ -63,8 +63,7 @@ fn compare(scenario: &Scenario, fault: usize, fifths: &[u64]) -> usize {
 
 #[test]
 fn a_resumed_run_of_a_first_story_equals_a_fresh_one() {
-    let count: usize =
-        GalleryTour::Start.scenarios().into_iter().map(|story| compare(story, 0, &[1, 3])).sum();
+    let count: usize = super::first_stories().into_iter().map(|story| compare(story, 0, &[1, 3])).sum();
     assert!(count > 60, "only {count} runs were compared");
 }
 
@@ -91,7 +90,7 @@ fn a_checkpoint_after_the_start_of_the_fault_is_refused() {
 #[test]
 fn a_run_resumes_during_a_fault_whose_end_is_moved() {
     let mut count = 0;
-    for story in GalleryTour::Start.scenarios() {
+    for story in super::first_stories() {
         for (index, fault) in story.faults.iter().enumerate() {
             let Some(until) = fault.until else { continue };
             let Some(later) = Parameter::End(index).with(story, until.0 + 50_000) else { continue };

@@ -4,7 +4,7 @@
 use quorate::ask::Run;
 use quorate::draw::{ClusterDiagram, DiagramInput, Shape};
 use quorate::model::{Lang, NodeId, Time};
-use quorate::scenario::{GalleryTour, Scenario, find, from_json};
+use quorate::scenario::{Scenario, find, from_json};
 use quorate::sim::{Frame, RunPosition, SimulatedRun};
 use quorate::tell::{Narration, NarrationStep, poster};
 
@@ -315,7 +315,7 @@ fn strays(marks: &[Mark]) -> Vec<String> {
 #[test]
 fn every_label_of_a_first_story_is_attached_and_uncrossed() {
     let (mut faults, mut pictures) = (Vec::new(), 0);
-    for scenario in GalleryTour::Start.scenarios() {
+    for scenario in super::first_stories() {
         let mut run = Run::of(scenario).cluster;
         let tale = Narration::of(scenario, &scenario.story, true, &*run);
         for (screen, lang) in

@@ -3,7 +3,7 @@
 use quorate::ask::Run;
 use quorate::draw::{ClusterDiagram, DiagramInput, Shape};
 use quorate::model::{Lang, Time};
-use quorate::scenario::{GalleryTour, Scenario, View, find, from_json};
+use quorate::scenario::{Scenario, View, find, from_json};
 use quorate::sim::{Frame, RunPosition, SimulatedRun};
 use quorate::tell::Narration;
 
@@ -56,7 +56,7 @@ fn assert_legible((shapes, zoom): &(Vec<Shape>, f64), place: &str) {
 
 #[test]
 fn no_text_of_a_first_story_is_under_11_px_and_every_node_keeps_its_name() {
-    for scenario in GalleryTour::Start.scenarios() {
+    for scenario in super::first_stories() {
         let mut run = Run::of(scenario).cluster;
         for stop in Narration::of(scenario, &scenario.story, true, &*run).steps() {
             let moment = stop.moment(&*run);

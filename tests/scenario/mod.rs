@@ -54,3 +54,18 @@ mod time;
 mod typed_json;
 mod verdicts;
 mod what_changed;
+
+/// Returns the introductory story of each protocol.
+fn first_stories() -> Vec<&'static quorate::scenario::Scenario> {
+    let all = quorate::scenario::gallery().iter().map(|(_, scenario)| scenario);
+    let mut stories: Vec<_> = all.filter(|scenario| !scenario.story.is_empty()).collect();
+    stories.dedup_by_key(|scenario| scenario.spec().id);
+    stories
+}
+
+#[test]
+fn every_protocol_has_a_story() {
+    let with_story: Vec<_> = first_stories().iter().map(|story| story.spec().id).collect();
+    let all: Vec<_> = quorate::catalogue::PROTOCOLS.iter().map(|entry| entry.id).collect();
+    assert_eq!(with_story, all);
+}

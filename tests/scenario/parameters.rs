@@ -2,7 +2,7 @@
 
 use crate::support::session::Apply;
 use quorate::model::{Lang, NodeId, Time};
-use quorate::scenario::{GalleryTour, Parameter, Scenario, View, find, from_json, from_link, to_link};
+use quorate::scenario::{Parameter, Scenario, View, find, from_json, from_link, to_link};
 use quorate::session::{Command, Edit, History, Lesson, Playback, Session, SetupEdit, Side, VotesEdit};
 use quorate::tell::Reader;
 
@@ -52,10 +52,8 @@ fn a_majority_follows_the_weights_unless_the_thresholds_are_locked() {
 
 #[test]
 fn no_weights_make_majorities_miss_each_other() {
-    for scenario in GalleryTour::Start
-        .scenarios()
-        .into_iter()
-        .filter(|scenario| scenario.find_disjoint_quorums().is_none())
+    for scenario in
+        super::first_stories().into_iter().filter(|scenario| scenario.find_disjoint_quorums().is_none())
     {
         let mut changed = scenario.clone();
         for (node, weight) in [(0, 9), (1, 0), (2, 4), (0, 2), (1, 200)] {
@@ -258,7 +256,7 @@ fn a_swipe_that_reaches_a_goal_is_played_first() {
 #[test]
 fn every_first_story_ends_with_a_goal_for_the_votes_or_a_fault() {
     // Raft's leads to the levels instead.
-    for scenario in GalleryTour::Start.scenarios().into_iter().filter(|own| own.next != "levels/1") {
+    for scenario in super::first_stories().into_iter().filter(|own| own.next != "levels/1") {
         let (beat, goal) = scenario.goals().last().expect("a goal");
         // Without quorums, the deciding setting stands in the place of the votes, and a lossy network puts it to the test.
         let has_setting = scenario.thresholds.is_empty() && scenario.entry.deciding.is_some();

@@ -1,7 +1,7 @@
 //! The ranges of a parameter, held against runs with every value.
 
 use quorate::model::{NodeId, Op, Time};
-use quorate::scenario::{GalleryTour, Parameter, Scenario, find, from_json};
+use quorate::scenario::{Parameter, Scenario, find, from_json};
 use quorate::sim::{Progress, RecordKind, SimulatedRun};
 use quorate::sweep::{OutcomeRange, RangeSearch, RunOutcome};
 use std::ops::RangeInclusive;
@@ -71,7 +71,7 @@ fn a_crash_of_the_leader_leaves_the_client_in_doubt_between_request_and_answer()
 /// The page's few tries must find what a run with each millisecond near the fault shows.
 #[test]
 fn the_ranges_of_every_first_story_hold_at_every_millisecond_near_its_faults() {
-    for scenario in GalleryTour::Start.scenarios() {
+    for scenario in super::first_stories() {
         for parameter in
             (0..scenario.faults.len()).flat_map(|place| [Parameter::Start(place), Parameter::End(place)])
         {

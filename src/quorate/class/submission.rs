@@ -5,7 +5,7 @@ use super::homework::assigned_exercise;
 use super::work::{self, StudentWork};
 use crate::model::Lang;
 use crate::scenario::{
-    Handout, LocalizedText, ReaderTask, Scenario, StoryStep, fragment_of, from_link, lesson_of,
+    Handout, LEVELS_ID, LocalizedText, ReaderTask, Scenario, StoryStep, fragment_of, from_link, lesson_of,
     levels_lesson, link_param, words,
 };
 
@@ -125,7 +125,7 @@ impl Submission {
             }
         }
         let SubmissionContent::Attempt(_, copy) = &self.content else { return Ok(()) };
-        if lesson.level_at_step(0).is_some() {
+        if lesson.id == LEVELS_ID {
             return Err(words!("this link holds a single attempt. Use the link shown under “Submit”."));
         }
         let is_chosen = || lesson.goals().any(|(_, goal)| lesson.find_choice(goal, copy).is_some());

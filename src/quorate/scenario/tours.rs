@@ -5,8 +5,6 @@ use super::{Claim, EventPattern, Scenario, find, gallery};
 /// A selection of gallery scenarios with a common theme.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum GalleryTour {
-    /// The introductory story of each protocol.
-    Start,
     /// Violations that are caused by weights, clocks or partitions rather than by a bug in the protocol.
     Break,
     /// Mistakes that were made in well-known systems and papers.
@@ -31,14 +29,9 @@ impl GalleryTour {
     /// Returns the scenarios in this tour.
     #[must_use]
     pub fn scenarios(self) -> Vec<&'static Scenario> {
-        let all = gallery().iter().map(|(_, scenario)| scenario);
         match self {
-            Self::Start => {
-                let mut stories: Vec<_> = all.filter(|scenario| !scenario.story.is_empty()).collect();
-                stories.dedup_by_key(|scenario| scenario.spec().id);
-                stories
-            }
             Self::Break => {
+                let all = gallery().iter().map(|(_, scenario)| scenario);
                 let has_flaw = |scenario: &Scenario| scenario.settings.flaws().next().is_some();
                 all.filter(|scenario| scenario.claims.iter().any(expects_violation) && !has_flaw(scenario))
                     .collect()
@@ -56,14 +49,9 @@ fn expects_violation(claim: &Claim) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::catalogue::PROTOCOLS;
 
     #[test]
-    fn every_protocol_has_its_minute_and_every_path_leads_somewhere() {
-        let start: Vec<_> =
-            GalleryTour::Start.scenarios().iter().map(|scenario| scenario.spec().id).collect();
-        let all: Vec<_> = PROTOCOLS.iter().map(|entry| entry.id).collect();
-        assert_eq!(start, all, "the first scenario of each protocol has a story");
+    fn every_tour_has_its_scenarios() {
         assert_eq!(GalleryTour::Famous.scenarios().len(), FAMOUS_SCENARIOS.len(), "each is in the gallery");
         assert!(GalleryTour::Break.scenarios().len() >= 10);
     }

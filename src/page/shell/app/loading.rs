@@ -101,8 +101,8 @@ pub(crate) async fn fetch_next_lesson(lesson: &Scenario) -> Result<(), Missing> 
 }
 
 /// Downloads the protocols that a URL fragment names and parses its scenario. Returns `None` if the full page's
-/// wasm is needed. That applies to real clusters, scripts, goals of earlier editions and invalid links, whose error message may suggest any
-/// gallery name.
+/// wasm is needed. That applies to real clusters, scripts, goals of earlier editions and invalid links, whose error
+/// message may suggest any gallery name.
 async fn load_fragment(fragment: &str) -> Result<Option<ScenarioAtTime>, Missing> {
     while let Some(part) = missing_protocol_loader(fragment) {
         parts::load_with_retries(part).await?;
