@@ -1,9 +1,9 @@
 // Bundles what scripted nodes need, from www/script/ and npm: node bundle.mjs page|npm FOLDER
 //
 // The page gets script/ with the interpreter and the editor, and `importBundle(name)` to fetch them when they are
-// wanted. The npm package gets the interpreter alone.
+// wanted. The npm package gets the interpreter alone, and its generated bindings are minified.
 
-import { buildSync } from "esbuild";
+import { buildSync, transformSync } from "esbuild";
 import { createHash } from "node:crypto";
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -42,6 +42,9 @@ function forPage(folder) {
 function forNpm(folder) {
   writeFileSync(join(folder, "quickjs.wasm"), quickjs());
   writeFileSync(join(folder, "interpreter.js"), bundle("interpreter"));
+  // A page without a bundler downloads the bindings as they are.
+  const bindings = join(folder, "quorate.js");
+  writeFileSync(bindings, transformSync(readFileSync(bindings), { minify: true, format: "esm" }).code);
 }
 
 const [target, folder] = process.argv.slice(2);
