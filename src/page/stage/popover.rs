@@ -5,16 +5,17 @@ use super::{byzantine_menu, sites};
 use crate::canvas::words;
 use crate::controls::TextBox;
 use crate::controls::terms::render_with_tooltips;
-use crate::host::{ContextMenuAnchor, Host};
+use crate::host::{ByAddress, ContextMenuAnchor, Host};
 use crate::platform::dom;
 use crate::words::{WHY_WAITS, localize};
 use quorate::draw::TapTarget;
 use quorate::model::{Lang, NodeId, NodeSet, Text};
-use quorate::session::{DisplayedRun, Edit, FaultEdit, Session};
+use quorate::session::{Command, DisplayedRun, Edit, FaultEdit, Session};
 use quorate::sim::{FaultKind, Health, NodeFrame, Shutdown};
 use quorate::tell::ExplanationTopic;
 use quorate::view::sequence::{MessageDetails, describe_event_rules};
 use quorate::view::{names, node_details};
+use std::rc::Rc;
 use wasm_bindgen::JsCast as _;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
@@ -73,7 +74,7 @@ pub(crate) fn render_menu(host: &Host, place: &ContextMenuAnchor) -> Html {
     // A clicker has Enter, but no Tab.
     let takes_focus = place.opened_by_keyboard || host.read(Session::is_presented);
     html! {
-        <Popover place={place.clone()} {title} {lang} {takes_focus}>
+        <Popover host={host.clone()} place={place.clone()} {title} {lang} {takes_focus}>
             <small>{ host.apply_names(&subtitle) }</small>
             { details.clone().filter(|_| node.is_none()) }
             <div class="pic-popover-list">{ for buttons(false) }</div>
@@ -316,8 +317,21 @@ fn render_name_field(host: &Host, node: NodeId, lang: Lang) -> Option<Html> {
     })
 }
 
+/// Asks again about the menu's node after an edit, which discards the explanation of the previous run.
+#[hook]
+fn use_current_explanation(host: &Host, target: TapTarget) {
+    let scenario = host.read(|session| ByAddress(Rc::clone(session.focused().scenario())));
+    use_effect_with((host.clone(), scenario), move |(host, _)| {
+        let is_missing = host.read(|session| session.why().is_none() && session.question().is_none());
+        if is_missing && let TapTarget::Node(node) = target {
+            host.perform(Command::Explain(ExplanationTopic::Node(node)));
+        }
+    });
+}
+
 #[derive(Clone, PartialEq, Properties)]
 struct PopoverProps {
+    host: Host,
     place: ContextMenuAnchor,
     title: String,
     lang: Lang,
@@ -359,7 +373,8 @@ fn menu_position(place: &ContextMenuAnchor, (wide, high): (f64, f64)) -> (f64, f
 
 #[component]
 fn Popover(props: &PopoverProps) -> Html {
-    let PopoverProps { place, title, lang, takes_focus, children } = props;
+    let PopoverProps { host, place, title, lang, takes_focus, children } = props;
+    use_current_explanation(host, place.target);
     let node = use_node_ref();
     let reposition = {
         let (node, place) = (node.clone(), place.clone());
