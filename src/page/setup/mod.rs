@@ -67,9 +67,9 @@ pub(crate) fn SetupPanel(props: &PanelProps) -> Html {
     };
     html! {
         <div class="setup">
-            { place(&["quorums"], html! { <weights::WeightsSection ..SetupSectionProps { trouble, ..part.clone() } /> }) }
             { place(&[], html! { <protocol::ProtocolSection ..part.clone() /> }) }
             { place(&["flaws"], html! { <settings::FlawsSection ..part.clone() /> }) }
+            { place(&["quorums"], html! { <weights::WeightsSection ..SetupSectionProps { trouble, ..part.clone() } /> }) }
             { place(&[], html! { <changes::RuleChangesSection ..part.clone() /> }) }
             { place(&["network", "disk", "clocks"], html! { <network::NetworkSection ..part.clone() /> }) }
             { place(&["settings"], html! { <><settings::TimingSection ..part.clone() /><settings::SwitchesSection ..part.clone() /></> }) }
