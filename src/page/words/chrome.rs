@@ -30,7 +30,7 @@ super::words! {
     AND_BEHIND: "{text}; {n} nodes lagging";
     AND_OTHERS: "{text} (+{n})";
     SCENARIOS: "Scenarios";
-    INTRO: "Break a consensus cluster and see what it survives.";
+    INTRO: "Break a consensus cluster and see what survives.";
     ANALYSES: "Analyse runs";
     BOOK: "Book";
     ESSAY: "Why quorums work";
