@@ -3,15 +3,19 @@
 use super::ProgressRequirements;
 use crate::model::{
     ArgKind, Ballot, ClientId, Command, Entry, EpochSpec, Index, Inspection, Key, Lease, LocalTime, Log,
-    NodeId, NodeSet, Op, RegisterVersion, RequestId, ResourceAccess, StoredRegister, Term, Time, Transaction,
-    TransactionStage, Value,
+    NodeId, NodeSet, Op, PhaseSpec, RegisterVersion, RequestId, ResourceAccess, StoredRegister, Term, Time,
+    Transaction, TransactionStage, Value,
 };
 use crate::quorum::Rule;
 use crate::sim::{Nodes, ObservedStep};
 
 /// The progress requirements of a test protocol with an election phase and a commit phase.
 pub const TEST_REQUIREMENTS: ProgressRequirements = ProgressRequirements {
-    phases: &[(0, text!("Elect")), (1, text!("Commit"))],
+    phases: &[0, 1],
+    phase_specs: &[
+        PhaseSpec { id: "elect", name: text!("Elect") },
+        PhaseSpec { id: "commit", name: text!("Commit") },
+    ],
     epoch: EpochSpec { name: text!("term"), kind: ArgKind::Number },
     torn: None,
 };

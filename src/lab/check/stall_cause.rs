@@ -1,14 +1,16 @@
 //! Finds the reason for a lack of progress, which completes the message about a missed liveness deadline.
 
-use crate::model::{Arg, EpochSpec, NodeId, NodeSet, Text, Weight, Witness};
+use crate::model::{Arg, EpochSpec, NodeId, NodeSet, PhaseSpec, Spec, Text, Weight, Witness};
 use crate::quorum::{self, Phase, Rule, check_intersection};
 use crate::sim::{CompletedQuorum, Nodes};
 
 /// What a protocol needs in order to make progress. This is used to explain missed deadlines.
 #[derive(Clone, Copy, Debug)]
 pub struct ProgressRequirements {
-    /// The phases that need a quorum, with their names.
-    pub phases: &'static [(Phase, Text)],
+    /// The phases in which a quorum is needed for progress.
+    pub phases: &'static [Phase],
+    /// All phases of the protocol, indexed by [`Phase`].
+    pub phase_specs: &'static [PhaseSpec],
     /// The protocol's name for an epoch.
     pub epoch: EpochSpec,
     /// A sentence that explains what the protocol does not guarantee during a partial partition, in which only some
@@ -113,6 +115,12 @@ fn smallest_partition_side(nodes: &dyn Nodes) -> Option<NodeSet> {
 }
 
 impl ProgressRequirements {
+    /// Creates the requirements of a protocol that makes progress if it has a quorum in each of `phases`.
+    #[must_use]
+    pub const fn new(spec: &Spec, phases: &'static [Phase]) -> Self {
+        Self { phases, phase_specs: spec.phases, epoch: spec.epoch, torn: None }
+    }
+
     fn quorum_shortfall(&self, nodes: &dyn Nodes, group: NodeSet) -> Option<QuorumShortfall> {
         // The leader of the latest epoch knows the current rule.
         let leader = group.iter().filter(|node| nodes.inspect(*node).leads);
@@ -129,14 +137,13 @@ impl ProgressRequirements {
         rule: &Rule,
     ) -> Option<QuorumShortfall> {
         let connected_sets = replication_group.iter().map(|node| nodes.in_touch(node).and(replication_group));
-        let enough =
-            |set: NodeSet| self.phases.iter().filter(|(phase, _)| rule.is_quorum(*phase, set)).count();
+        let enough = |set: NodeSet| self.phases.iter().filter(|phase| rule.is_quorum(**phase, set)).count();
         let connected_nodes =
             connected_sets.max_by_key(|set| (enough(*set), rule.weight(*set), set.len())).unwrap_or_default();
         // While the rule is being changed, the old or the new one may lack a quorum.
         let halves = || [Some(rule), rule.next()].into_iter().flatten();
         let pairs = self.phases.iter().flat_map(|phase| halves().map(move |half| (phase, half)));
-        pairs.into_iter().find_map(|((phase, name), half)| {
+        pairs.into_iter().find_map(|(phase, half)| {
             let (available_weight, required_weight) = half.own_count(*phase, connected_nodes);
             let has_custom_rule = half.phase_expr(*phase).is_some();
             (available_weight < required_weight).then_some(QuorumShortfall {
@@ -144,7 +151,7 @@ impl ProgressRequirements {
                 connected_nodes,
                 available_weight,
                 required_weight,
-                phase_name: *name,
+                phase_name: self.phase_specs[*phase].name,
                 has_custom_rule,
             })
         })

@@ -64,8 +64,4 @@ impl Listed for Abd {
     };
 }
 
-const PROGRESS_REQUIREMENTS: ProgressRequirements = ProgressRequirements {
-    phases: &[(READ, Abd::SPEC.phases[READ].name), (WRITE, Abd::SPEC.phases[WRITE].name)],
-    epoch: Abd::SPEC.epoch,
-    torn: None,
-};
+const PROGRESS_REQUIREMENTS: ProgressRequirements = ProgressRequirements::new(Abd::SPEC, &[READ, WRITE]);

@@ -73,8 +73,5 @@ impl Listed for CasPaxos {
     };
 }
 
-const PROGRESS_REQUIREMENTS: ProgressRequirements = ProgressRequirements {
-    phases: &[(PREPARE, CasPaxos::SPEC.phases[PREPARE].name), (ACCEPT, CasPaxos::SPEC.phases[ACCEPT].name)],
-    epoch: CasPaxos::SPEC.epoch,
-    torn: None,
-};
+const PROGRESS_REQUIREMENTS: ProgressRequirements =
+    ProgressRequirements::new(CasPaxos::SPEC, &[PREPARE, ACCEPT]);

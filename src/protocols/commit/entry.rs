@@ -194,19 +194,10 @@ impl Listed for PaxosCommit {
     };
 }
 
-const UNANIMOUS_PROGRESS_REQUIREMENTS: ProgressRequirements = ProgressRequirements {
-    phases: &[(ALL, TwoPhase::SPEC.phases[ALL].name)],
-    epoch: TwoPhase::SPEC.epoch,
-    torn: None,
-};
-const PAXOS_PROGRESS_REQUIREMENTS: ProgressRequirements = ProgressRequirements {
-    phases: &[
-        (PREPARE, PaxosCommit::SPEC.phases[PREPARE].name),
-        (ACCEPT, PaxosCommit::SPEC.phases[ACCEPT].name),
-    ],
-    epoch: PaxosCommit::SPEC.epoch,
-    torn: None,
-};
+const UNANIMOUS_PROGRESS_REQUIREMENTS: ProgressRequirements =
+    ProgressRequirements::new(TwoPhase::SPEC, &[ALL]);
+const PAXOS_PROGRESS_REQUIREMENTS: ProgressRequirements =
+    ProgressRequirements::new(PaxosCommit::SPEC, &[PREPARE, ACCEPT]);
 
 fn safety_properties(agreement: CommitAgreement) -> Vec<Box<dyn Property>> {
     vec![

@@ -26,7 +26,7 @@ pub(super) const fn base_details<P: Protocol>() -> Details {
 
 /// Returns the liveness and reachability properties of a system that may keep a client waiting for `deadline_us`.
 pub(super) fn liveness_goals(spec: &Spec, deadline_us: u64) -> Goals {
-    let ground = ProgressRequirements { phases: &[], epoch: spec.epoch, torn: None };
+    let ground = ProgressRequirements::new(spec, &[]);
     Goals {
         eventually: vec![(Box::new(TimelyReplies::new(ground)), Span(deadline_us))],
         sometimes: vec![

@@ -118,10 +118,9 @@ impl Listed for LockService {
 }
 
 const PROGRESS_REQUIREMENTS: ProgressRequirements = ProgressRequirements {
-    phases: &[(ELECT, LockService::SPEC.phases[ELECT].name), (COMMIT, LockService::SPEC.phases[COMMIT].name)],
-    epoch: LockService::SPEC.epoch,
     torn: Some(text!(
         "figure.where-only-some-links-are-cut-a-client-m",
         "During a partial partition, a client may be unable to reach the leader."
     )),
+    ..ProgressRequirements::new(LockService::SPEC, &[ELECT, COMMIT])
 };

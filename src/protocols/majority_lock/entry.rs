@@ -111,8 +111,4 @@ impl Listed for MajorityLock {
     };
 }
 
-const PROGRESS_REQUIREMENTS: ProgressRequirements = ProgressRequirements {
-    phases: &[(ACQUIRE, MajorityLock::SPEC.phases[ACQUIRE].name)],
-    epoch: MajorityLock::SPEC.epoch,
-    torn: None,
-};
+const PROGRESS_REQUIREMENTS: ProgressRequirements = ProgressRequirements::new(MajorityLock::SPEC, &[ACQUIRE]);

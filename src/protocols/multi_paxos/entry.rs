@@ -118,11 +118,5 @@ impl Listed for MultiPaxos {
     };
 }
 
-const PROGRESS_REQUIREMENTS: ProgressRequirements = ProgressRequirements {
-    phases: &[
-        (PREPARE, MultiPaxos::SPEC.phases[PREPARE].name),
-        (ACCEPT, MultiPaxos::SPEC.phases[ACCEPT].name),
-    ],
-    epoch: MultiPaxos::SPEC.epoch,
-    torn: None,
-};
+const PROGRESS_REQUIREMENTS: ProgressRequirements =
+    ProgressRequirements::new(MultiPaxos::SPEC, &[PREPARE, ACCEPT]);

@@ -99,8 +99,5 @@ impl Listed for Paxos {
     };
 }
 
-const PROGRESS_REQUIREMENTS: ProgressRequirements = ProgressRequirements {
-    phases: &[(PREPARE, Paxos::SPEC.phases[PREPARE].name), (ACCEPT, Paxos::SPEC.phases[ACCEPT].name)],
-    epoch: Paxos::SPEC.epoch,
-    torn: None,
-};
+const PROGRESS_REQUIREMENTS: ProgressRequirements =
+    ProgressRequirements::new(Paxos::SPEC, &[PREPARE, ACCEPT]);

@@ -95,12 +95,5 @@ impl Listed for Pbft {
     };
 }
 
-const PROGRESS_REQUIREMENTS: ProgressRequirements = ProgressRequirements {
-    phases: &[
-        (PREPARE, SPEC.phases[PREPARE].name),
-        (COMMIT, SPEC.phases[COMMIT].name),
-        (VIEW_CHANGE, SPEC.phases[VIEW_CHANGE].name),
-    ],
-    epoch: SPEC.epoch,
-    torn: None,
-};
+const PROGRESS_REQUIREMENTS: ProgressRequirements =
+    ProgressRequirements::new(&SPEC, &[PREPARE, COMMIT, VIEW_CHANGE]);

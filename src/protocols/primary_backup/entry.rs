@@ -132,5 +132,4 @@ impl Listed for PrimaryBackup {
     };
 }
 
-const PROGRESS_REQUIREMENTS: ProgressRequirements =
-    ProgressRequirements { phases: &[], epoch: PrimaryBackup::SPEC.epoch, torn: None };
+const PROGRESS_REQUIREMENTS: ProgressRequirements = ProgressRequirements::new(PrimaryBackup::SPEC, &[]);

@@ -194,8 +194,4 @@ impl Listed for Raft {
     };
 }
 
-const PROGRESS_REQUIREMENTS: ProgressRequirements = ProgressRequirements {
-    phases: &[(ELECT, Raft::SPEC.phases[ELECT].name), (COMMIT, Raft::SPEC.phases[COMMIT].name)],
-    epoch: Raft::SPEC.epoch,
-    torn: None,
-};
+const PROGRESS_REQUIREMENTS: ProgressRequirements = ProgressRequirements::new(Raft::SPEC, &[ELECT, COMMIT]);

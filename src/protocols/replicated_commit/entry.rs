@@ -163,11 +163,5 @@ fn violated_clock_assumption(property: &str, plan: &Plan, settings: &Settings) -
     drifts.then_some(text!("a clock drifts and will eventually exceed the error bound"))
 }
 
-const PROGRESS_REQUIREMENTS: ProgressRequirements = ProgressRequirements {
-    phases: &[
-        (ELECT, ReplicatedCommit::SPEC.phases[ELECT].name),
-        (COMMIT, ReplicatedCommit::SPEC.phases[COMMIT].name),
-    ],
-    epoch: ReplicatedCommit::SPEC.epoch,
-    torn: None,
-};
+const PROGRESS_REQUIREMENTS: ProgressRequirements =
+    ProgressRequirements::new(ReplicatedCommit::SPEC, &[ELECT, COMMIT]);

@@ -113,8 +113,4 @@ impl Listed for Tendermint {
     };
 }
 
-const PROGRESS_REQUIREMENTS: ProgressRequirements = ProgressRequirements {
-    phases: &[(PREVOTE, SPEC.phases[PREVOTE].name), (PRECOMMIT, SPEC.phases[PRECOMMIT].name)],
-    epoch: SPEC.epoch,
-    torn: None,
-};
+const PROGRESS_REQUIREMENTS: ProgressRequirements = ProgressRequirements::new(&SPEC, &[PREVOTE, PRECOMMIT]);

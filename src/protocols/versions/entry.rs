@@ -121,11 +121,8 @@ impl Listed for VersionStore {
     };
 }
 
-const PROGRESS_REQUIREMENTS: ProgressRequirements = ProgressRequirements {
-    phases: &[(READ, VersionStore::SPEC.phases[READ].name), (WRITE, VersionStore::SPEC.phases[WRITE].name)],
-    epoch: VersionStore::SPEC.epoch,
-    torn: None,
-};
+const PROGRESS_REQUIREMENTS: ProgressRequirements =
+    ProgressRequirements::new(VersionStore::SPEC, &[READ, WRITE]);
 
 /// The probability, in thousandths, that a read misses the last write; `None` if the replicas have different
 /// weights.

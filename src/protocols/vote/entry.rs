@@ -71,8 +71,4 @@ impl Listed for Vote {
     };
 }
 
-const PROGRESS_REQUIREMENTS: ProgressRequirements = ProgressRequirements {
-    phases: &[(DECIDE, Vote::SPEC.phases[DECIDE].name)],
-    epoch: Vote::SPEC.epoch,
-    torn: None,
-};
+const PROGRESS_REQUIREMENTS: ProgressRequirements = ProgressRequirements::new(Vote::SPEC, &[DECIDE]);

@@ -129,15 +129,10 @@ impl Listed for Zab {
 }
 
 const PROGRESS_REQUIREMENTS: ProgressRequirements = ProgressRequirements {
-    phases: &[
-        (DISCOVER, Zab::SPEC.phases[DISCOVER].name),
-        (SYNC, Zab::SPEC.phases[SYNC].name),
-        (COMMIT, Zab::SPEC.phases[COMMIT].name),
-    ],
-    epoch: Zab::SPEC.epoch,
     torn: Some(text!(
         "torn",
         "Zab does not guarantee progress during a one-way or partial partition, because the elected node \
          may receive messages from only some of its voters."
     )),
+    ..ProgressRequirements::new(Zab::SPEC, &[DISCOVER, SYNC, COMMIT])
 };

@@ -65,14 +65,7 @@ impl Eventually for PrimaryEventuallyForms {
 
 impl PrimaryTimelyReplies {
     pub(in super::super) const fn new(electorate: Electorate) -> Self {
-        Self {
-            electorate,
-            timely_replies: TimelyReplies::new(ProgressRequirements {
-                phases: &[],
-                epoch: SPEC.epoch,
-                torn: None,
-            }),
-        }
+        Self { electorate, timely_replies: TimelyReplies::new(ProgressRequirements::new(&SPEC, &[])) }
     }
 }
 
