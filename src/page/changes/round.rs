@@ -8,22 +8,18 @@ use quorate::critical_path::format_length;
 use quorate::model::{Lang, Text, said};
 use quorate::rounds::{RoundResult, VoterResponse};
 use quorate::scenario::View;
-use quorate::session::Playback;
 use yew::prelude::*;
 
 /// The maximum number of voters whose names fit in a bar.
 const NAMED_VOTERS_MAX: usize = 9;
 
 pub(super) fn render_votes_bars(host: &Host, bars @ [original, edited]: &[VotesBar; 2], lang: Lang) -> Html {
-    let onclick = {
-        let (host, until, start) = (host.clone(), edited.period.1, edited.start_record);
-        move |_| {
-            host.perform(Playback::Pause);
-            host.perform(Playback::Seek(until));
-            host.shared_state::<RoundToSelect>().0.set(Some(start));
-            host.set_view(Some(View::Sequence));
-        }
-    };
+    let (until, start) = (edited.period.1, edited.start_record);
+    let onclick = host.callback(move |host, _| {
+        host.pause_at(until);
+        host.shared_state::<RoundToSelect>().0.set(Some(start));
+        host.set_view(Some(View::Sequence));
+    });
     let is_same_round = (&original.title, original.requester) == (&edited.title, edited.requester);
     let render_row = |(index, bar): (usize, &VotesBar)| {
         let (node, shown) = (host.node_name(bar.requester), if is_same_round { edited } else { bar });

@@ -27,13 +27,10 @@ pub(super) fn HandInDialogBody(props: &ClassDialogProps) -> Html {
         return name();
     }
     let student = handout.handout.as_ref().map_or("", |handout| &handout.student);
-    let rename = {
-        let host = host.clone();
-        Callback::from(move |_: MouseEvent| {
-            sign_in::sign_out(&host);
-            host.show_dialog(DialogKind::Classroom(ClassroomDialog::HandIn));
-        })
-    };
+    let rename = host.callback(|host, _: MouseEvent| {
+        sign_in::sign_out(host);
+        host.show_dialog(DialogKind::Classroom(ClassroomDialog::HandIn));
+    });
     let lead = html! {
         <p class="lead">
             { localize(words::SIGNED, lang, &[("student", student)]) }{ " " }

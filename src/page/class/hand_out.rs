@@ -69,20 +69,17 @@ pub(super) fn HandOutDialogBody(props: &ClassDialogProps) -> Html {
             });
         })
     };
-    let on_file = {
-        let host = host.clone();
-        Callback::from(move |event: Event| {
-            let files = event.target_unchecked_into::<HtmlInputElement>().files();
-            if let (Some(file), host) = (files.and_then(|files| files.get(0)), host.clone()) {
-                spawn_local(async move {
-                    match files::read_text(&file, lang).await {
-                        Ok(list) => open_class_list(&host, file.name(), list),
-                        Err(why) => host.show_error(why),
-                    }
-                });
-            }
-        })
-    };
+    let on_file = host.callback(move |host, event: Event| {
+        let files = event.target_unchecked_into::<HtmlInputElement>().files();
+        if let (Some(file), host) = (files.and_then(|files| files.get(0)), host.clone()) {
+            spawn_local(async move {
+                match files::read_text(&file, lang).await {
+                    Ok(list) => open_class_list(&host, file.name(), list),
+                    Err(why) => host.show_error(why),
+                }
+            });
+        }
+    });
     html! {
         <div class="share">
             <p class="lead">{ if is_exercise { words::EXERCISE_LEAD } else { words::HAND_OUT_LEAD }.get(lang) }</p>

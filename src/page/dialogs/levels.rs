@@ -25,8 +25,7 @@ pub(crate) fn level_to_resume() -> Option<Scenario> {
 }
 
 fn open_on_click(host: &Host, id: String) -> Callback<MouseEvent> {
-    let host = host.clone();
-    Callback::from(move |_| {
+    host.callback(move |host, _| {
         if let Some(level) = read(&id) {
             let level = host.read(|session| session.origin().level_for_same_reader(level));
             let is_half_done = level.level_index().is_some_and(|index| !is_finished(index))
@@ -84,10 +83,8 @@ pub(crate) fn render_recap(host: &Host, lang: Lang, on_close: Callback<()>) -> H
         let open = localize(words::LEVEL_OPEN, lang, &[("n", &n)]);
         html! { <li>{ line }if !is_finished(index) { { " " }<button class="text-button" type="button" onclick={open_on_click(host, id)}>{ open }</button> }</li> }
     };
-    let to_sandbox = {
-        let host = host.clone();
-        move |_| sandbox::open(&host, host.read(|session| session.origin().entry))
-    };
+    let to_sandbox =
+        host.callback(|host, _| sandbox::open(host, host.read(|session| session.origin().entry)));
     html! {
         <Dialog key="levels" title={localize(title, lang, &[("n", &finished.to_string())])} {lang} {on_close}>
             <div class="share level-recap">

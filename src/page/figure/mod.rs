@@ -88,10 +88,8 @@ pub(crate) fn EmbeddedFigure(EmbeddedFigureProps { panel, trace, children }: &Em
         }
         (None, None) => (said!(lang, "Simulating…"), ""),
     };
-    let toggle = {
-        let host = host.clone();
-        move |_| if is_playing { host.perform(Playback::Pause) } else { play(&host) }
-    };
+    let toggle =
+        host.callback(move |host, _| if is_playing { host.perform(Playback::Pause) } else { play(host) });
     let play = if is_playing { said!(lang, "Pause") } else { said!(lang, "Play") };
     let option = |name| query_params()?.get(name);
     let control = state.figure.control().map(|control| {

@@ -30,7 +30,7 @@ pub(crate) use props::{ByAddress, PanelProps};
 pub(crate) use tab::InspectorTab;
 
 use crate::words::{self, format_number, localize};
-use quorate::model::Lang;
+use quorate::model::{Lang, Time};
 use quorate::scenario::{LocalizedText, View};
 use quorate::session::{Command, DirtyFlags, GestureId, Playback, Session};
 use quorate::tell::Reader;
@@ -216,10 +216,21 @@ impl Host {
         self.flush_commands();
     }
 
+    /// Returns a callback that passes this host and its own argument to `handle`.
+    pub(crate) fn callback<T: 'static>(&self, handle: impl Fn(&Self, T) + 'static) -> Callback<T> {
+        let host = self.clone();
+        Callback::from(move |input| handle(&host, input))
+    }
+
     /// Returns a click handler that performs a command.
     pub(crate) fn perform_on_click(&self, command: Command) -> Callback<MouseEvent> {
-        let host = self.clone();
-        Callback::from(move |_| host.perform(command.clone()))
+        self.callback(move |host, _| host.perform(command.clone()))
+    }
+
+    /// Pauses the run and moves the playhead to `at`.
+    pub(crate) fn pause_at(&self, at: Time) {
+        self.perform(Playback::Pause);
+        self.perform(Playback::Seek(at));
     }
 
     /// Suspends a live run if `begins` is true, or resumes it otherwise. Other runs are unaffected. See

@@ -74,14 +74,12 @@ const fn selection_for(outcome: PropertyStatus) -> Selection {
 }
 
 fn seek_on_click(host: &Host, outcome: PropertyStatus, at: Time) -> Callback<MouseEvent> {
-    let host = host.clone();
-    Callback::from(move |_| seek_to_deciding_event(&host, outcome, at))
+    host.callback(move |host, _| seek_to_deciding_event(host, outcome, at))
 }
 
 /// Moves the playhead to the event that decides a property, and selects it.
 fn seek_to_deciding_event(host: &Host, outcome: PropertyStatus, at: Time) {
-    host.perform(Playback::Pause);
-    host.perform(Playback::Seek(at));
+    host.pause_at(at);
     if let PropertyStatus::True { at: when, event, .. } = outcome
         && when == at
     {
@@ -116,16 +114,13 @@ pub(crate) fn VerdictButton(props: &PanelProps) -> Html {
         let goal = badge.finding.map(|finding| (side, finding_status_and_time(finding, lab.run())));
         (badge, goal, session.computing().is_none())
     });
-    let click = {
-        let host = host.clone();
-        Callback::from(move |_: MouseEvent| {
-            if let Some((side, (outcome, at))) = goal {
-                host.perform(Playback::Look(side));
-                seek_to_deciding_event(&host, outcome, at);
-            }
-            host.show_inspector_tab(InspectorTab::Checks);
-        })
-    };
+    let click = host.callback(move |host, _: MouseEvent| {
+        if let Some((side, (outcome, at))) = goal {
+            host.perform(Playback::Look(side));
+            seek_to_deciding_event(host, outcome, at);
+        }
+        host.show_inspector_tab(InspectorTab::Checks);
+    });
     let text = words::findings::badge_text(&badge, computed, lang);
     let loss = if badge.also_lost_write { words::AND_LOST.get(lang) } else { "" };
     let whole = AttrValue::from(text.clone() + loss);

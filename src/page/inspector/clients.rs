@@ -5,7 +5,7 @@ use super::session_guarantees::SessionGuaranteesPanel;
 use crate::host::{Host, PanelProps};
 use crate::words::{self, localize};
 use quorate::model::{Lang, Outcome, PropertyKind, PropertyStatus, Span, Time};
-use quorate::session::{Playback, Session};
+use quorate::session::Session;
 use quorate::sim::{Operation, SimulatedRun};
 use quorate::verdict::is_violating_reply;
 use quorate::view::{
@@ -164,11 +164,7 @@ fn render_linearizability(props: &PanelProps, view: &ClientsView) -> Html {
     let state = localize(text, lang, &[("at", &at.map(words::format_time).unwrap_or_default())]);
     let failed = !matches!(check, CheckStatus::Holds);
     let go = at.map(|at| {
-        let host = props.host.clone();
-        let onclick = Callback::from(move |_: MouseEvent| {
-            host.perform(Playback::Pause);
-            host.perform(Playback::Seek(at));
-        });
+        let onclick = props.host.callback(move |host, _| host.pause_at(at));
         html! { <button class="btn small" type="button" {onclick}>{ words::JUMP_TO.get(lang) }</button> }
     });
     html! {
@@ -249,11 +245,7 @@ fn render_operation_bar(props: &PanelProps, lanes: &OperationLanes, key: usize, 
     // If a bar begins before the window, its label starts at the window's edge.
     let inset = format_percent((-from / room).clamp(0.0, 1.0));
     let at = lanes.from.0 as f64 + bar.from.max(0.0) * (lanes.until.0 - lanes.from.0) as f64;
-    let (host, at) = (props.host.clone(), Time(at as u64));
-    let onclick = Callback::from(move |_: MouseEvent| {
-        host.perform(Playback::Pause);
-        host.perform(Playback::Seek(at));
-    });
+    let onclick = props.host.callback(move |host, _| host.pause_at(Time(at as u64)));
     html! {
         <svg {key} {class} x={format_percent(from)} y={format_px(row_top_px(lanes, bar.row))} width={format_percent(room)} height={format_px(BAR_HEIGHT_PX)} {onclick}>
             <title>{ props.host.apply_names(&bar.name) }</title>

@@ -4,7 +4,7 @@ use crate::controls::icons::{Icon, icon};
 use crate::controls::{NodeCheckboxes, NumberBox, Picker, Slider, SliderScale, TimeInput, Toggle};
 use crate::host::sliced::use_time_sliced;
 use crate::host::{ByAddress, Host, PanelProps};
-use crate::setup::DelayEditor;
+use crate::setup::{DelayEditor, render_setting_row};
 use crate::timeline::fault_presets::{FAULT_PRESETS, FaultPreset};
 use crate::timeline::lies::{describe_lie, first_sent_at, remove_lie};
 use crate::timeline::manual_actions::{describe_manual_action, resolve_action_targets};
@@ -34,17 +34,10 @@ pub(crate) fn FaultsTab(props: &PanelProps) -> Html {
         }
     };
     let add = |what: FaultPreset| {
-        let host = host.clone();
-        button(what.name, what.help, Callback::from(move |_| what.add(&host, FaultEdit::WINDOW)))
+        button(what.name, what.help, host.callback(move |host, _| what.add(host, FaultEdit::WINDOW)))
     };
-    let random_faults = {
-        let host = host.clone();
-        button(
-            words::ADD_STORM,
-            words::STORM_HELP,
-            Callback::from(move |_| host.perform(FaultEdit::AddRandom)),
-        )
-    };
+    let random_faults =
+        button(words::ADD_STORM, words::STORM_HELP, host.perform_on_click(FaultEdit::AddRandom.into()));
     let fault = |place: usize| {
         let chosen = selected == Selection::Fault(place);
         let Some(fault) = scenario.faults.get(place) else { return Html::default() };
@@ -94,13 +87,8 @@ fn render_lie_item(host: &Host, lie: Lie, lang: Lang) -> Html {
         let run = session.run();
         (describe_lie(host, lie, run.spec(), lang), first_sent_at(session, lie), run.computed() >= run.end())
     });
-    let host = host.clone();
-    render_removable_item(
-        text,
-        (is_known || sent_at.is_some()).then_some(sent_at),
-        Callback::from(move |_| remove_lie(&host, lie)),
-        lang,
-    )
+    let remove = host.callback(move |host, _| remove_lie(host, lie));
+    render_removable_item(text, (is_known || sent_at.is_some()).then_some(sent_at), remove, lang)
 }
 
 #[derive(PartialEq, Properties)]
@@ -125,8 +113,7 @@ fn ManualActionItem(props: &ManualActionItemProps) -> Html {
     let text = props.host.read(|session| {
         describe_manual_action(&props.host, &hand, session.focused().scenario().spec(), lang)
     });
-    let host = props.host.clone();
-    let remove = Callback::from(move |_: MouseEvent| host.perform(ManualEdit::Remove(place)));
+    let remove = props.host.perform_on_click(ManualEdit::Remove(place).into());
     render_removable_item(text, hit.filter(|hit| hit.is_none() || hand.message().is_some()), remove, lang)
 }
 
@@ -166,8 +153,16 @@ struct FaultCardProps {
 }
 
 impl FaultCardProps {
-    fn update_fault(&self, fault: Fault, gesture: Option<u32>) {
-        self.host.perform(Command::edit(FaultEdit::Set(self.place, fault), gesture));
+    /// Returns a callback that replaces the fault. `edit` returns the new fault, and the ID of the gesture if any.
+    fn edit_callback<T: 'static>(
+        &self,
+        edit: impl Fn(&Fault, T) -> (Fault, Option<u32>) + 'static,
+    ) -> Callback<T> {
+        let (place, fault) = (self.place, self.fault.clone());
+        self.host.callback(move |host, input| {
+            let (fault, gesture) = edit(&fault, input);
+            host.perform(Command::edit(FaultEdit::Set(place, fault), gesture));
+        })
     }
 }
 
@@ -178,19 +173,10 @@ fn FaultCard(props: &FaultCardProps) -> Html {
 
     let name =
         host.fault_name(&wording::fault::title_with_times(fault, props.nodes, true, lang), &fault.kind, lang);
-    let select = {
-        let host = host.clone();
-        let next = if chosen { Selection::Nothing } else { Selection::Fault(place) };
-        Callback::from(move |_: MouseEvent| host.perform(Playback::Select(next)))
-    };
-    let enable = {
-        let host = host.clone();
-        Callback::from(move |on| host.perform(FaultEdit::Enable(place, on)))
-    };
-    let remove = {
-        let host = host.clone();
-        Callback::from(move |_: MouseEvent| host.perform(FaultEdit::Remove(place)))
-    };
+    let next = if chosen { Selection::Nothing } else { Selection::Fault(place) };
+    let select = host.perform_on_click(Playback::Select(next).into());
+    let enable = host.callback(move |host, on| host.perform(FaultEdit::Enable(place, on)));
+    let remove = host.perform_on_click(FaultEdit::Remove(place).into());
     let remove_name = localize(words::REMOVE_WHAT, lang, &[("what", &name)]);
     html! {
         <div class={classes!("card", "fault-card", chosen.then_some("chosen"), (!enabled).then_some("off"))}>
@@ -206,14 +192,8 @@ fn FaultCard(props: &FaultCardProps) -> Html {
 
 fn render_fault_form(props: &FaultCardProps) -> Html {
     let (lang, fault) = (props.lang, &props.fault);
-    let set_from = {
-        let props = props.clone();
-        Callback::from(move |from: Span| props.update_fault(props.fault.moved_to(Time(from.0)), None))
-    };
-    let set_until = {
-        let props = props.clone();
-        Callback::from(move |until| props.update_fault(props.fault.with_end(until), None))
-    };
+    let set_from = props.edit_callback(|fault, from: Span| (fault.moved_to(Time(from.0)), None));
+    let set_until = props.edit_callback(|fault, until: Option<Time>| (fault.with_end(until), None));
     let from = words::FROM_TIME.get(lang);
     let until = words::UNTIL_TIME.get(lang);
     html! {
@@ -234,16 +214,13 @@ fn render_fault_form(props: &FaultCardProps) -> Html {
 fn render_kind_specific_fields(props: &FaultCardProps) -> Html {
     let lang = props.lang;
     let kind = props.fault.kind.clone();
-    let set = {
-        let props = props.clone();
-        move |kind: FaultKind, gesture| props.update_fault(props.fault.with_kind(kind), gesture)
-    };
+    let set = props
+        .edit_callback(|fault, (kind, gesture): (FaultKind, Option<u32>)| (fault.with_kind(kind), gesture));
     let node_picker = |node: NodeId, make: Rc<dyn Fn(NodeId) -> FaultKind>| {
-        let set = set.clone();
         let options = NodeId::all(props.nodes)
             .map(|node| AttrValue::from(props.host.node_name(node)))
             .collect::<Vec<_>>();
-        let pick = Callback::from(move |place| set(make(NodeId::at(place)), None));
+        let pick = set.reform(move |place| (make(NodeId::at(place)), None));
         html! {
             <div class="row">
                 <span class="row-label">{ words::CHOOSE_NODE.get(lang) }</span>
@@ -252,8 +229,7 @@ fn render_kind_specific_fields(props: &FaultCardProps) -> Html {
         }
     };
     let set_picker = |label: quorate::model::Text, nodes: NodeSet, make: Rc<dyn Fn(NodeSet) -> FaultKind>| {
-        let set = set.clone();
-        let change = Callback::from(move |nodes| set(make(nodes), None));
+        let change = set.reform(move |nodes| (make(nodes), None));
         html! { <NodeCheckboxes host={props.host.clone()} label={label.get(lang)} {nodes} count={props.nodes} on_change={change} /> }
     };
     let link_pickers = || {
@@ -269,10 +245,7 @@ fn render_kind_specific_fields(props: &FaultCardProps) -> Html {
     };
     match kind {
         FaultKind::Crash { node, amnesia, shutdown } => {
-            let switch = {
-                let set = set.clone();
-                Callback::from(move |amnesia| set(FaultKind::Crash { node, amnesia, shutdown }, None))
-            };
+            let switch = set.reform(move |amnesia| (FaultKind::Crash { node, amnesia, shutdown }, None));
             html! {
                 <div>
                     { node_picker(node, Rc::new(move |node| FaultKind::Crash { node, amnesia, shutdown })) }
@@ -295,10 +268,7 @@ fn render_kind_specific_fields(props: &FaultCardProps) -> Html {
         }
         FaultKind::Cut { .. } => html! { <div>{ link_pickers() }</div> },
         FaultKind::Slow { from, to, extra } => {
-            let change = {
-                let set = set.clone();
-                Callback::from(move |(extra, gesture)| set(FaultKind::Slow { from, to, extra }, gesture))
-            };
+            let change = set.reform(move |(extra, gesture)| (FaultKind::Slow { from, to, extra }, gesture));
             html! {
                 <div>
                     { link_pickers() }
@@ -307,18 +277,19 @@ fn render_kind_specific_fields(props: &FaultCardProps) -> Html {
             }
         }
         FaultKind::Loss { links, ppm } => {
-            let set = set.clone();
-            let slider =
-                loss_slider(props, ppm, move |ppm, gesture| set(FaultKind::Loss { links, ppm }, gesture));
-            html! { <div>{ link_pickers() }{ slider }</div> }
+            let (label, text) = (words::LOSS.get(lang), words::format_ppm_as_percent(ppm));
+            let on_change = set.reform(move |(percent, gesture): (u64, u32)| {
+                (FaultKind::Loss { links, ppm: percent as u32 * 10_000 }, Some(gesture))
+            });
+            let slider = html! {
+                <Slider host={props.host.clone()} {label} value={u64::from(ppm) / 10_000} scale={SliderScale::Linear { min: 0, max: 100 }} text={text.clone()} {on_change} />
+            };
+            html! { <div>{ link_pickers() }{ render_setting_row(label, text, slider) }</div> }
         }
         FaultKind::Jump { nodes, by_ms } => {
-            let change = {
-                let set = set.clone();
-                Callback::from(move |ms: Option<f64>| {
-                    set(FaultKind::Jump { nodes, by_ms: ms.unwrap_or(0.0) as i32 }, None);
-                })
-            };
+            let change = set.reform(move |ms: Option<f64>| {
+                (FaultKind::Jump { nodes, by_ms: ms.unwrap_or(0.0) as i32 }, None)
+            });
             let (label, most) = (words::JUMPS_BY.get(lang), JUMP_MAX as f64);
             html! {
                 <div>
@@ -335,23 +306,5 @@ fn render_kind_specific_fields(props: &FaultCardProps) -> Html {
             let picker = node_picker(node, Rc::new(move |node| kind.with_node(node)));
             html! { <div>{ picker }</div> }
         }
-    }
-}
-
-/// Renders the slider for the percentage of messages that a fault drops.
-fn loss_slider(props: &FaultCardProps, ppm: u32, set: impl Fn(u32, Option<u32>) + 'static) -> Html {
-    let lang = props.lang;
-    let text = words::format_ppm_as_percent(ppm);
-    let slide = Callback::from(move |(value, gesture): (u64, u32)| {
-        set(value as u32 * 10_000, Some(gesture));
-    });
-    html! {
-        <div class="row">
-            <span class="row-label">{ words::LOSS.get(lang) }</span>
-            <span class="row-value">{ text.clone() }</span>
-            <span class="row-control">
-                <Slider host={props.host.clone()} label={words::LOSS.get(lang)} value={u64::from(ppm) / 10_000} scale={SliderScale::Linear { min: 0, max: 100 }} {text} on_change={slide} />
-            </span>
-        </div>
     }
 }

@@ -205,10 +205,7 @@ fn LogRowView(props: &LogRowViewProps) -> Html {
     let LogRowViewProps { host, lang, spec: SpecById(spec), row, name, first, stop } = props;
     let lang = *lang;
     let node = row.node;
-    let select = {
-        let host = host.clone();
-        Callback::from(move |_: MouseEvent| host.perform(Playback::Select(Selection::Node(node))))
-    };
+    let select = host.perform_on_click(Playback::Select(Selection::Node(node)).into());
     let cells = row.cells.iter().zip(*first..).map(|(cell, index)| match cell {
         None if index <= row.last_compacted_index => {
             let title = localize(words::COMPACTED, lang, &[("node", &host.node_name(node)), ("index", &index.to_string())]);

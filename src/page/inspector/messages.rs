@@ -78,13 +78,8 @@ fn render_message_item(
             ("percent", &percent),
         ],
     );
-    let select = {
-        let host = props.host.clone();
-        Callback::from(move |_: MouseEvent| {
-            let next = if chosen { Selection::Nothing } else { Selection::Message(message) };
-            host.perform(Playback::Select(next));
-        })
-    };
+    let next = if chosen { Selection::Nothing } else { Selection::Message(message) };
+    let select = props.host.perform_on_click(Playback::Select(next).into());
     let tone = match word.map(|word| word.tone) {
         Some(MessageTone::No) => "hue-no".to_owned(),
         Some(MessageTone::Routine) => "hue-0".to_owned(),
@@ -136,8 +131,7 @@ fn render_message_details(props: &PanelProps, spec: &Spec, flight: &InFlightMess
     }
     let by = words::format_span(MessageAction::BY.0);
     let button = |text: quorate::model::Text, what: MessageAction| {
-        let host = props.host.clone();
-        let act = Callback::from(move |_: MouseEvent| host.perform(ManualEdit::Touch(message, what)));
+        let act = props.host.perform_on_click(ManualEdit::Touch(message, what).into());
         html! { <button class="btn small" type="button" onclick={act}>{ localize(text, lang, &[("by", &by)]) }</button> }
     };
     let hold = if flight.is_held(at) {

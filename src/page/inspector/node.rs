@@ -52,14 +52,11 @@ pub(crate) fn NodeTab(props: &PanelProps) -> Html {
     let PanelProps { host, lang, .. } = props;
     let lang = *lang;
     let (view, count) = host.read(|session| (selected_node_view(session), session.frame().nodes.len()));
-    let pick = {
-        let host = host.clone();
-        Callback::from(move |index: usize| {
-            let selection =
-                index.checked_sub(1).map_or(Selection::Nothing, |index| Selection::Node(NodeId::at(index)));
-            host.perform(Playback::Select(selection));
-        })
-    };
+    let pick = host.callback(|host, index: usize| {
+        let selection =
+            index.checked_sub(1).map_or(Selection::Nothing, |index| Selection::Node(NodeId::at(index)));
+        host.perform(Playback::Select(selection));
+    });
     let mut options = vec![AttrValue::from("–")];
     options.extend(NodeId::all(count).map(|node| AttrValue::from(host.node_name(node))));
     let chosen = view.as_ref().map_or(0, |view| view.node.id.index() + 1);
@@ -237,8 +234,7 @@ fn ClientRequestForm(props: &ClientRequestFormProps) -> Html {
     let mut values = vec![AttrValue::from(words::NEW_VALUE.get(lang))];
     values.extend((0..VALUE_OPTION_COUNT).map(|value| AttrValue::from(Value(value).to_string())));
     let button = |text: quorate::model::Text, edit: ManualEdit| {
-        let host = host.clone();
-        let act = Callback::from(move |_: MouseEvent| host.perform(edit));
+        let act = host.perform_on_click(edit.into());
         html! { <button class="btn small" type="button" disabled={!up} onclick={act}>{ text.get(lang) }</button> }
     };
     let asked = Key(*key as u8);

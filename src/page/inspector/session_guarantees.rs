@@ -8,7 +8,7 @@ use quorate::check::guarantees::{
     GUARANTEES, GuaranteeViolation, SessionGuaranteeChecker, SessionGuaranteeReport, Staleness,
 };
 use quorate::model::{Command, Lang, Op, Outcome, PropertySpec, Text, Time, Value};
-use quorate::session::{Playback, Session};
+use quorate::session::Session;
 use quorate::sim::Operation;
 use std::collections::BTreeSet;
 use yew::prelude::*;
@@ -96,12 +96,8 @@ impl GuaranteeResults {
 }
 
 fn render_jump_button(host: &Host, at: Time, lang: Lang, name: &str) -> Html {
-    let host = host.clone();
     let label = localize(words::GO_TO_POINT, lang, &[("name", name), ("at", &words::format_time(at))]);
-    let onclick = Callback::from(move |_: MouseEvent| {
-        host.perform(Playback::Pause);
-        host.perform(Playback::Seek(at));
-    });
+    let onclick = host.callback(move |host, _| host.pause_at(at));
     html! { <button class="btn small" type="button" title={label.clone()} aria-label={label} {onclick}>{ words::GO.get(lang) }</button> }
 }
 

@@ -43,10 +43,8 @@ pub(crate) fn NodeStateTable(props: &PanelProps) -> Html {
     let decides = !registers && (!stores_items || !decided.is_empty());
     let agree = decided.windows(2).all(|pair| pair[0] == pair[1]);
     let name = |node: NodeId| {
-        let (name, host) = (host.node_name(node), host.clone());
-        let select =
-            Callback::from(move |_: MouseEvent| host.perform(Playback::Select(Selection::Node(node))));
-        html! { <button type="button" class="plain" onclick={select}>{ name }</button> }
+        let select = host.perform_on_click(Playback::Select(Selection::Node(node)).into());
+        html! { <button type="button" class="plain" onclick={select}>{ host.node_name(node) }</button> }
     };
     // If only the role column remains, a list is enough.
     if !(promises || accepts || decides) {

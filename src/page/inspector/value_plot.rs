@@ -86,16 +86,13 @@ pub(crate) fn NodeValuePlot(props: &PanelProps) -> Html {
             <li key={line.node.index()}><span {class}>{ host.node_name(line.node) }</span>{ " " }<b>{ level.map(number) }</b></li>
         }
     };
-    let seek = {
-        let host = host.clone();
-        Callback::from(move |event: MouseEvent| {
-            let Some(svg) = event.target_dyn_into::<web_sys::Element>() else { return };
-            let area = svg.closest("svg").ok().flatten().map(|svg| svg.get_bounding_client_rect());
-            let Some(area) = area.filter(|area| area.width() > 0.0) else { return };
-            let share = ((f64::from(event.client_x()) - area.left()) / area.width()).clamp(0.0, 1.0);
-            host.perform(Playback::Seek(Time((share * end.0 as f64) as u64)));
-        })
-    };
+    let seek = host.callback(move |host, event: MouseEvent| {
+        let Some(svg) = event.target_dyn_into::<web_sys::Element>() else { return };
+        let area = svg.closest("svg").ok().flatten().map(|svg| svg.get_bounding_client_rect());
+        let Some(area) = area.filter(|area| area.width() > 0.0) else { return };
+        let share = ((f64::from(event.client_x()) - area.left()) / area.width()).clamp(0.0, 1.0);
+        host.perform(Playback::Seek(Time((share * end.0 as f64) as u64)));
+    });
     let name = localize(
         words::LEVELS_NAME,
         lang,

@@ -39,10 +39,7 @@ pub(crate) fn WhyTab(props: &PanelProps) -> Html {
     // Do not repeat the caption that is already shown below the diagram.
     let item = |(place, reason): (usize, &CauseItem)| {
         let record = reason.record_index;
-        let go = {
-            let host = host.clone();
-            Callback::from(move |_: MouseEvent| host.perform(Playback::SeekRecord(record)))
-        };
+        let go = host.perform_on_click(Playback::SeekRecord(record).into());
         let at = words::format_time(reason.at);
         let class = classes!("why", if place == 0 { reason.colour_class.clone() } else { "old".to_owned() });
         html! {

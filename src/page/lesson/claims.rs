@@ -100,10 +100,7 @@ pub(crate) fn ClaimList(props: &PanelProps) -> Html {
         render_claim(claim, result, &scenario, lang, html! { <span /> })
     });
     let lines = lines.chain(render_unexpected(result.as_deref(), lang, |_, _| html! { <span /> }));
-    let show = {
-        let host = props.host.clone();
-        Callback::from(move |_: MouseEvent| host.show_lesson_editor(None))
-    };
+    let show = props.host.callback(|host, _: MouseEvent| host.show_lesson_editor(None));
     html! {
         <section class="check-group" aria-label={words::CLAIMS.get(lang)}>
             <h2>{ words::CLAIMS.get(lang) }</h2>
@@ -125,10 +122,7 @@ pub(super) fn ClaimEditor(props: &PanelProps) -> Html {
     let typed = use_state(String::new);
     let place = use_state(|| None::<usize>);
     let error = use_state(String::new);
-    let set_claims = |claims: Vec<Claim>| {
-        let host = host.clone();
-        move || host.perform(TextEdit::Claims(claims))
-    };
+    let set_claims = |claims: Vec<Claim>| host.perform_on_click(TextEdit::Claims(claims).into());
     let button = |name: Text, of: &str, mark: Icon, onclick: Callback<MouseEvent>| {
         let name = format!("{}: {of}", name.get(lang));
         html! { <button class="btn icon-only" type="button" aria-label={name.clone()} title={name} {onclick}>{ icon(mark) }</button> }
@@ -147,9 +141,9 @@ pub(super) fn ClaimEditor(props: &PanelProps) -> Html {
         let mut left = scenario.0.claims.clone();
         left.remove(at);
         let (remove, place) = (set_claims(left), place.setter());
-        let remove = Callback::from(move |_: MouseEvent| {
+        let remove = Callback::from(move |event: MouseEvent| {
             place.set(None);
-            remove.clone()();
+            remove.emit(event);
         });
         let buttons = html! {
             <span class="claim-buttons">
@@ -167,9 +161,7 @@ pub(super) fn ClaimEditor(props: &PanelProps) -> Html {
     });
     let lines = lines.chain(render_unexpected(result.as_deref(), lang, |claim, text| {
         let add = set_claims([&scenario.0.claims[..], &[*claim]].concat());
-        let add =
-            button(words::CLAIM_ADD, text, Icon::Plus, Callback::from(move |_: MouseEvent| add.clone()()));
-        html! { <span class="claim-buttons">{ add }</span> }
+        html! { <span class="claim-buttons">{ button(words::CLAIM_ADD, text, Icon::Plus, add) }</span> }
     }));
     let oninput = {
         let typed = typed.clone();

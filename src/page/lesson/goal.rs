@@ -78,12 +78,9 @@ pub(super) fn GoalEditor(props: &GoalEditorProps) -> Html {
     let Some(goal) = goal else { return html! { <div /> } };
     // Attacks and choices are written in the file, and the solution must not set their fields.
     let is_solution_fixed = goal.attacks.is_some() || !goal.choices.is_empty();
-    let hint = {
-        let host = host.clone();
-        Callback::from(move |(words, gesture): (LocalizedText, u32)| {
-            edit_goal(&host, place, Some(gesture), |goal| goal.hint = words);
-        })
-    };
+    let hint = host.callback(move |host, (words, gesture): (LocalizedText, u32)| {
+        edit_goal(host, place, Some(gesture), |goal| goal.hint = words);
+    });
     let fields = needed.iter().map(|(field, is_needed)| {
         let (field, is_needed) = (*field, *is_needed);
         let is_allowed = goal.solution.fields().any(|own| own == field);
@@ -99,22 +96,16 @@ pub(super) fn GoalEditor(props: &GoalEditorProps) -> Html {
             </li>
         }
     });
-    let begin = {
-        let host = host.clone();
-        Callback::from(move |_: MouseEvent| {
-            host.perform(Lesson::Record(place));
-            dom::focus_soon(record::RECORDER_HEADING_ID.to_owned());
-        })
-    };
+    let begin = host.callback(move |host, _: MouseEvent| {
+        host.perform(Lesson::Record(place));
+        dom::focus_soon(record::RECORDER_HEADING_ID.to_owned());
+    });
     let grades = [words::GRADE_1, words::GRADE_2, words::GRADE_3].map(|text| text.get(lang).into()).to_vec();
-    let on_pick = {
-        let host = host.clone();
-        Callback::from(move |grade: usize| edit_goal(&host, place, None, |goal| goal.grade = grade as u8 + 1))
-    };
-    let on_shown = {
-        let host = host.clone();
-        Callback::from(move |shown: bool| edit_goal(&host, place, None, |goal| goal.secret = !shown))
-    };
+    let on_pick = host.callback(move |host, grade: usize| {
+        edit_goal(host, place, None, |goal| goal.grade = grade as u8 + 1)
+    });
+    let on_shown =
+        host.callback(move |host, shown: bool| edit_goal(host, place, None, |goal| goal.secret = !shown));
     let record = if goal.solution.is_recorded() { texts::TASK_RECORD_ANEW } else { texts::TASK_RECORD };
     html! {
         <>
@@ -215,15 +206,12 @@ fn GoalConditionRow(props: &GoalConditionRowProps) -> Html {
         None => texts::TASK_AND.get(lang).into(),
     };
     let options = std::iter::once(first.clone()).chain(others.iter().map(text)).collect::<Vec<_>>();
-    let put = {
-        let host = host.clone();
-        Callback::from(move |claim: Option<Claim>| {
-            edit_goal(&host, place, None, |goal| {
-                let rest = goal.claims.split_off(row.min(goal.claims.len()));
-                goal.claims.extend(claim.into_iter().chain(rest.into_iter().skip(1)));
-            });
-        })
-    };
+    let put = host.callback(move |host, claim: Option<Claim>| {
+        edit_goal(host, place, None, |goal| {
+            let rest = goal.claims.split_off(row.min(goal.claims.len()));
+            goal.claims.extend(claim.into_iter().chain(rest.into_iter().skip(1)));
+        });
+    });
     let on_pick = {
         let (put, others) = (put.clone(), Rc::clone(others));
         Callback::from(move |option: usize| {
@@ -233,8 +221,7 @@ fn GoalConditionRow(props: &GoalConditionRowProps) -> Html {
         })
     };
     let own = claim.map(|claim| {
-        let (remove, name) = (put.clone(), named(texts::TASK_AND_REMOVE));
-        let remove = Callback::from(move |_: MouseEvent| remove.emit(None));
+        let (remove, name) = (put.reform(|_: MouseEvent| None), named(texts::TASK_AND_REMOVE));
         (
             html! { <button class="btn icon-only" type="button" aria-label={name.clone()} title={name} onclick={remove}>{ icon(Icon::Trash) }</button> },
             html! { <ClaimBoundsEditor host={host.clone()} claim={*claim} {nodes} {lang} name={named(texts::TASK_CLAIM)} on_change={put.reform(Some)} /> },
@@ -284,8 +271,7 @@ fn ClaimBoundsEditor(props: &ClaimBoundsEditorProps) -> Html {
     let ClaimBoundsEditorProps { host, claim, nodes, lang, name, on_change } = props;
     let (claim, lang) = (*claim, *lang);
     let number = |text: Text, value: Option<f64>, bound: fn(Option<f64>) -> ClaimBound, empty: Text| {
-        let on_change = on_change.clone();
-        let on_change = Callback::from(move |value| on_change.emit(claim.with_bound(bound(value))));
+        let on_change = on_change.reform(move |value| claim.with_bound(bound(value)));
         let text = text.get(lang);
         html! {
             <>

@@ -62,8 +62,7 @@ pub(crate) fn LessonEditor(props: &LessonEditorProps) -> Html {
     let lang = *lang;
     let scenario = host.read(|session| Rc::clone(session.scenario()));
     let write = |edit: fn(LocalizedText) -> TextEdit, of: fn(&Scenario) -> &LocalizedText| {
-        let host = host.clone();
-        Callback::from(move |(words, gesture): (LocalizedText, u32)| {
+        host.callback(move |host, (words, gesture): (LocalizedText, u32)| {
             let words = host.read(|session| without_stale_translations(words, of(session.opened())));
             host.perform(Command::edit(edit(words), Some(gesture)));
         })
@@ -156,8 +155,7 @@ pub(crate) fn LessonEditor(props: &LessonEditorProps) -> Html {
 fn render_story_hint(panel: &PanelProps, scenario: &Scenario) -> Html {
     let PanelProps { host, lang, .. } = panel;
     let hint = |said: Text, done: Text, edits: Vec<TextEdit>| {
-        let host = host.clone();
-        let onclick = Callback::from(move |_: MouseEvent| {
+        let onclick = host.callback(move |host, _: MouseEvent| {
             let gesture = Some(host.new_gesture_id());
             edits.iter().for_each(|edit| host.perform(Command::edit(edit.clone(), gesture)));
             dom::focus_soon("lesson".to_owned());
@@ -217,13 +215,10 @@ fn NextLessonPicker(props: &PanelProps) -> Html {
             host.perform(TextEdit::Next(id.to_owned()));
         })
     };
-    let on_write = {
-        let host = host.clone();
-        Callback::from(move |(words, gesture): (LocalizedText, u32)| {
-            let link = words.get(lang).trim().to_owned();
-            host.perform(Command::edit(TextEdit::Next(link), Some(gesture)));
-        })
-    };
+    let on_write = host.callback(move |host, (words, gesture): (LocalizedText, u32)| {
+        let link = words.get(lang).trim().to_owned();
+        host.perform(Command::edit(TextEdit::Next(link), Some(gesture)));
+    });
     html! {
         <section class="part" aria-label={texts::NEXT.get(lang)}>
             <h2>{ texts::NEXT.get(lang) }</h2>

@@ -25,8 +25,7 @@ pub(crate) fn SolutionRecorder(props: &PanelProps) -> Html {
     });
     let Some((descriptions, claim_results, is_reached)) = status else { return html! { <span /> } };
     let end = |keep: bool| {
-        let host = host.clone();
-        Callback::from(move |_: MouseEvent| {
+        host.callback(move |host, _: MouseEvent| {
             let goal = host.read(Session::recording_goal_index);
             host.perform(Lesson::KeepSolution(keep));
             host.show_lesson_editor(goal);

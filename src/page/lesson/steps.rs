@@ -323,9 +323,8 @@ fn StoryStepEditor(props: &StoryStepEditorProps) -> Html {
     });
     let Some(step) = step else { return html! { <div /> } };
     let write = |change: fn(&mut StoryStep) -> &mut LocalizedText| {
-        let host = host.clone();
-        Callback::from(move |(words, gesture)| {
-            edit_story_step(&host, place, Some(gesture), |step| *change(step) = words);
+        host.callback(move |host, (words, gesture)| {
+            edit_story_step(host, place, Some(gesture), |step| *change(step) = words);
         })
     };
     let tool = |id: &'static str, name: Text, mark: Icon, to: Option<usize>| {
@@ -371,10 +370,8 @@ fn StoryStepEditor(props: &StoryStepEditorProps) -> Html {
             (texts::TASK_SAY, html! { <GoalEditor panel={props.panel.clone()} {place} /> })
         }
     };
-    let point = {
-        let host = host.clone();
-        Callback::from(move |nodes| edit_story_step(&host, place, None, |step| step.show = nodes))
-    };
+    let point =
+        host.callback(move |host, nodes| edit_story_step(host, place, None, |step| step.show = nodes));
     // Goals are not tied to a time, and long runs are not narrated.
     let is_movable =
         !matches!(step.task, ReaderTask::Reach(_)) && host.read(|session| is_short(session.first().run()));
@@ -389,10 +386,8 @@ fn StoryStepEditor(props: &StoryStepEditorProps) -> Html {
         });
         html! { <button class="btn" type="button" {onclick}>{ localize(texts::STEP_MOVE, lang, &[("at", &words::format_time(now))]) }</button> }
     });
-    let set_unfit = {
-        let host = host.clone();
-        Callback::from(move |parts| edit_story_step(&host, place, None, |step| step.unfit = parts))
-    };
+    let set_unfit =
+        host.callback(move |host, parts| edit_story_step(host, place, None, |step| step.unfit = parts));
     let name = texts::STEP_REMOVE.get(lang);
     html! {
         <div class="lesson-fields">

@@ -30,8 +30,7 @@ pub(super) fn render_unfit_parts(
 
 /// Renders the unfit parts that do not belong to a story step.
 pub(super) fn render_unfit_section(PanelProps { host, lang, .. }: &PanelProps, parts: &[UnfitPart]) -> Html {
-    let host = host.clone();
-    let on_change = Callback::from(move |parts| host.perform(TextEdit::Unfit(parts)));
+    let on_change = host.callback(|host, parts| host.perform(TextEdit::Unfit(parts)));
     html! {
         <section class="part" aria-label={texts::UNFIT.get(*lang)}>
             <h2>{ texts::UNFIT.get(*lang) }</h2>

@@ -38,11 +38,10 @@ pub(crate) fn render_tour_button(host: &Host, lang: Lang) -> Option<Html> {
         );
     }
     (!entry.is_fully_loaded() || !entry.scenarios.is_empty()).then(|| {
-        let host = host.clone();
-        let onclick = move |_| {
+        let onclick = host.callback(move |host, _| {
             host.shared_state::<Tour>().0.set(Some(entry));
             host.perform(Open::IntroStory);
-        };
+        });
         html! { <button class="btn quiet" type="button" {onclick}>{ text!("Tour").get(lang) }</button> }
     })
 }
@@ -128,8 +127,7 @@ pub(crate) fn render_cluster_pickers(host: &Host, lang: Lang) -> Option<Html> {
     });
     let places =
         Vec::from([text!("One site"), text!("Three regions")].map(|text| AttrValue::from(text.get(lang))));
-    let host = host.clone();
-    let perform = Callback::from(move |command: Sandbox| host.perform(command));
+    let perform = host.callback(|host, command: Sandbox| host.perform(command));
     let on_protocol = perform.reform(move |index: usize| Sandbox::SwitchProtocol(listed[index]));
     let on_count = perform.reform(move |index: usize| Sandbox::SetNodeCount(least + index));
     Some(html! {

@@ -22,8 +22,7 @@ pub(super) fn render_exercise_picker(host: &Host, exercise: Option<&Exercise>, l
         exercises::title(listed, lang) + passed_suffix(is_passed)
     };
     let options: Vec<AttrValue> = exercises::all().map(option).map(AttrValue::from).collect();
-    let host = host.clone();
-    let on_pick = Callback::from(move |index| exercises::open(&host, exercises::all().nth(index).flatten()));
+    let on_pick = host.callback(|host, index| exercises::open(host, exercises::all().nth(index).flatten()));
     html! { <Picker label={words::EXERCISE.get(lang)} {options} chosen={exercises::index_of(exercise)} {on_pick} /> }
 }
 
@@ -57,10 +56,9 @@ pub(super) fn render_earlier_drafts_picker(
         std::iter::once(label.into()).chain(names.into_iter().map(AttrValue::from)).collect();
     let open = host.read(source_code);
     let chosen = all.iter().position(|code| *code == open).map_or(0, |index| index + 1);
-    let host = host.clone();
-    let on_pick = Callback::from(move |index: usize| match index.checked_sub(1) {
-        Some(index) => exercises::open_with_code(&host, exercise, all.get(index).cloned()),
-        None => exercises::open(&host, exercise),
+    let on_pick = host.callback(move |host, index: usize| match index.checked_sub(1) {
+        Some(index) => exercises::open_with_code(host, exercise, all.get(index).cloned()),
+        None => exercises::open(host, exercise),
     });
     Some(html! { <Picker class="code-earlier" {label} {options} {chosen} {on_pick} /> })
 }

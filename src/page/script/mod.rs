@@ -127,6 +127,5 @@ fn source_code(session: &Session) -> String {
 
 /// Returns a click handler that calls `act` with the host.
 fn click_handler(host: &Host, act: impl Fn(&Host) + 'static) -> Callback<MouseEvent> {
-    let host = host.clone();
-    Callback::from(move |_| act(&host))
+    host.callback(move |host, _| act(host))
 }

@@ -57,8 +57,7 @@ pub(super) fn ByzantineVerdict(props: &SetupSectionProps) -> Html {
         (!halt.is_empty())
             .then(|| of(if is_exact { words::LIGHTEST_HALT } else { words::FEWEST_HALT }, halt)),
     ];
-    let host = props.host.clone();
-    let show = Callback::from(move |_: MouseEvent| host.find_counterexample());
+    let show = props.host.callback(|host, _: MouseEvent| host.find_counterexample());
     let (class, mark) = match (danger, why.is_empty()) {
         (Some(_), _) => ("bad", Icon::Cross),
         (None, true) => ("good", Icon::Check),

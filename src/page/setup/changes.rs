@@ -19,10 +19,9 @@ pub(super) fn RuleChangesSection(props: &SetupSectionProps) -> Html {
     let reconfigures = host.read(|session| session.run().reconfigures());
     let count = scenario.changes.len();
     let add = |by: ReconfigurationMethod| {
-        let host = host.clone();
         // A new change starts with the rule of the last one.
         let last = scenario.changes.last().map_or_else(|| scenario.rule(), |change| change.rule.clone());
-        Callback::from(move |_: MouseEvent| {
+        host.callback(move |host, _: MouseEvent| {
             let at = host.read(|session| session.frame().at);
             let change = PlannedReconfiguration { at, by, rule: last.clone() };
             host.perform(SetupEdit::AddChange(change));
@@ -76,21 +75,16 @@ fn RuleChangeForm(props: &RuleChangeFormProps) -> Html {
     let (host, scenario, lang) = (&props.host, &props.scenario.0, props.lang);
     let name = localize(words::CHANGE_N, lang, &[("n", &(place + 1).to_string())]);
     let Some(change) = scenario.changes.get(place) else { return html! { <div /> } };
-    let set = {
-        let host = host.clone();
-        move |change: PlannedReconfiguration| host.perform(SetupEdit::SetChange(place, change))
-    };
+    let set = host.callback(move |host, change| host.perform(SetupEdit::SetChange(place, change)));
     let at = {
-        let (set, change) = (set.clone(), change.clone());
-        Callback::from(move |at: Span| set(PlannedReconfiguration { at: Time(at.0), ..change.clone() }))
+        let change = change.clone();
+        set.reform(move |at: Span| PlannedReconfiguration { at: Time(at.0), ..change.clone() })
     };
     let way = {
-        let (set, change) = (set.clone(), change.clone());
-        Callback::from(move |way: usize| {
-            set(PlannedReconfiguration {
-                by: if way == 0 { ReconfigurationMethod::Hand } else { ReconfigurationMethod::Log },
-                ..change.clone()
-            });
+        let change = change.clone();
+        set.reform(move |way: usize| PlannedReconfiguration {
+            by: if way == 0 { ReconfigurationMethod::Hand } else { ReconfigurationMethod::Log },
+            ..change.clone()
         })
     };
     let weight = |node: NodeId| {
@@ -102,7 +96,7 @@ fn RuleChangeForm(props: &RuleChangeFormProps) -> Html {
             let mut weights = change.rule.weights().to_vec();
             if let (Some(value), Some(slot)) = (value, weights.get_mut(node.index())) {
                 *slot = value as u8;
-                set(PlannedReconfiguration {
+                set.emit(PlannedReconfiguration {
                     rule: Rule::new(&weights, &spec.default_thresholds(&weights)),
                     ..change.clone()
                 });
@@ -115,10 +109,7 @@ fn RuleChangeForm(props: &RuleChangeFormProps) -> Html {
             </label>
         }
     };
-    let remove = {
-        let host = host.clone();
-        Callback::from(move |_: MouseEvent| host.perform(SetupEdit::RemoveChange(place)))
-    };
+    let remove = host.perform_on_click(SetupEdit::RemoveChange(place).into());
     let ways: Vec<AttrValue> =
         [words::BY_HAND_NOW, words::THROUGH_LOG].map(|word| word.get(lang).into()).to_vec();
     let by_hand = change.by == ReconfigurationMethod::Hand;

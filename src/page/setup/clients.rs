@@ -16,14 +16,8 @@ use yew::prelude::*;
 pub(super) fn ClientsSection(props: &SetupSectionProps) -> Html {
     let (scenario, lang) = (&props.scenario.0, props.lang);
     let plans = &scenario.clients;
-    let add = {
-        let (host, plans) = (props.host.clone(), plans.clone());
-        Callback::from(move |_: MouseEvent| {
-            let mut plans = plans.clone();
-            plans.push(plans.last().cloned().unwrap_or_default());
-            host.perform(SetupEdit::Clients(plans));
-        })
-    };
+    let more = Vec::from_iter(plans.iter().cloned().chain([plans.last().cloned().unwrap_or_default()]));
+    let add = props.host.perform_on_click(SetupEdit::Clients(more).into());
     let count = plans.len().to_string();
     let none = plans.is_empty().then(|| html! { <p class="hint">{ words::NO_CLIENTS.get(lang) }</p> });
     let body = html! {
@@ -62,14 +56,7 @@ fn ClientForm(props: &ClientFormProps) -> Html {
     let amount = |what, value, least, most, unit, set: fn(&mut ClientPlan, u64)| {
         number_row(&editor, &name, what, value, (least, most), unit, set)
     };
-    let target = {
-        let editor = editor.clone();
-        Callback::from(move |choice: usize| {
-            editor.change(None, |plan| {
-                plan.target = choice.checked_sub(1).map(NodeId::at);
-            })
-        })
-    };
+    let target = editor.callback(|plan, choice: usize| plan.target = choice.checked_sub(1).map(NodeId::at));
     let kinds = WorkloadKind::ALL.map(|asks| match asks {
         WorkloadKind::Registers => words::ASKS_KV,
         WorkloadKind::Versions => words::ASKS_VERSIONS,
@@ -78,31 +65,18 @@ fn ClientForm(props: &ClientFormProps) -> Html {
         WorkloadKind::Pairs => words::ASKS_PAIR,
     });
     let kinds: Vec<AttrValue> = kinds.iter().map(|kind| AttrValue::from(kind.get(lang))).collect();
-    let asks = {
-        let editor = editor.clone();
-        Callback::from(move |choice: usize| {
-            editor
-                .change(None, |plan| plan.asks = WorkloadKind::ALL.get(choice).copied().unwrap_or_default());
-        })
-    };
+    let asks = editor.callback(|plan, choice: usize| {
+        plan.asks = WorkloadKind::ALL.get(choice).copied().unwrap_or_default()
+    });
     let local = plan.target.map(|_| {
-        let editor = editor.clone();
-        let on_switch = Callback::from(move |on: bool| editor.change(None, |plan| plan.local = on));
+        let on_switch = editor.callback(|plan, on: bool| plan.local = on);
         html! { <Toggle label={words::LOCAL.get(lang)} on={plan.local} {on_switch} help={words::LOCAL_HELP.get(lang)} /> }
     });
-    let remove = {
-        let editor = editor.clone();
-        Callback::from(move |_: MouseEvent| editor.remove())
-    };
-    let limit = {
-        let editor = editor.clone();
-        Callback::from(move |limit: Option<f64>| {
-            editor.change(None, |plan| plan.limit = limit.map(|n| n as u32))
-        })
-    };
+    let others = [&scenario.clients[..place], &scenario.clients[place + 1..]].concat();
+    let remove = props.host.perform_on_click(SetupEdit::Clients(others).into());
+    let limit = editor.callback(|plan, limit: Option<f64>| plan.limit = limit.map(|n| n as u32));
     let time_row = |what: Text, value: Span, least: Span, set: fn(&mut ClientPlan, Span)| {
-        let editor = editor.clone();
-        let on_change = move |time| editor.change(None, |plan| set(plan, time));
+        let on_change = editor.callback(set);
         let field = html! { <TimeInput label={label(what)} {lang} {value} {least} most={DURATION_MAX} steppers=true {on_change} /> };
         super::render_setting_row(what.get(lang), "", field)
     };
@@ -146,18 +120,13 @@ fn ClientForm(props: &ClientFormProps) -> Html {
 fn pace_rows(editor: &ClientEditor, name: &str, plan: &ClientPlan) -> Html {
     let lang = editor.props.lang;
     let label = format!("{name}: {}", words::PACE.get(lang));
-    let pace = {
-        let editor = editor.clone();
-        Callback::from(move |kind: usize| {
-            editor.change(None, |plan| {
-                plan.pace = match (kind, plan.pace) {
-                    (0, Pace::Open { every }) => Pace::Closed { window: 1, think: every },
-                    (1, Pace::Closed { think, .. }) => Pace::Open { every: think },
-                    (_, same) => same,
-                };
-            })
-        })
-    };
+    let pace = editor.callback(|plan, kind: usize| {
+        plan.pace = match (kind, plan.pace) {
+            (0, Pace::Open { every }) => Pace::Closed { window: 1, think: every },
+            (1, Pace::Closed { think, .. }) => Pace::Open { every: think },
+            (_, same) => same,
+        };
+    });
     let (kind, paced) = match plan.pace {
         Pace::Closed { window, think } => (
             0,
@@ -219,17 +188,13 @@ fn duration_range_row(
     least: Span,
     set: fn(&mut ClientPlan, SpanRange),
 ) -> Html {
-    let (editor, lang) = (editor.clone(), editor.props.lang);
+    let lang = editor.props.lang;
     let label = format!("{name}: {}", what.get(lang));
-    let on_change = Callback::from(move |range| editor.change(None, |plan| set(plan, range)));
-    super::render_setting_row(
-        what.get(lang),
-        "",
-        render_time_range(&label, lang, range, (least, DURATION_MAX), false, &on_change),
-    )
+    let fields = render_time_range(&label, lang, range, (least, DURATION_MAX), false, &editor.callback(set));
+    super::render_setting_row(what.get(lang), "", fields)
 }
 
-/// Edits or removes one of the scenario's clients.
+/// Edits one of the scenario's clients.
 #[derive(Clone)]
 struct ClientEditor {
     props: SetupSectionProps,
@@ -245,11 +210,9 @@ impl ClientEditor {
         }
     }
 
-    fn remove(&self) {
-        let mut plans = self.props.scenario.0.clients.clone();
-        if self.client_index < plans.len() {
-            plans.remove(self.client_index);
-            self.props.host.perform(SetupEdit::Clients(plans));
-        }
+    /// Returns a callback that changes the client, as an undo step of its own.
+    fn callback<T: 'static>(&self, change: fn(&mut ClientPlan, T)) -> Callback<T> {
+        let editor = self.clone();
+        Callback::from(move |input| editor.change(None, |plan| change(plan, input)))
     }
 }

@@ -45,10 +45,9 @@ pub(super) fn NetworkSection(props: &SetupSectionProps) -> Html {
             host.perform(Command::edit(SetupEdit::Network(links), gesture));
         })
     };
-    let set_disk = {
-        let host = props.host.clone();
-        Callback::from(move |(delay, gesture)| host.perform(Command::edit(SetupEdit::Disk(delay), gesture)))
-    };
+    let set_disk = props.host.callback(|host, (delay, gesture)| {
+        host.perform(Command::edit(SetupEdit::Disk(delay), gesture));
+    });
     let set_fifo = {
         let (host, links) = (props.host.clone(), links.clone());
         Callback::from(move |fifo| {

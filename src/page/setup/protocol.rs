@@ -14,24 +14,18 @@ pub(super) fn ProtocolSection(props: &SetupSectionProps) -> Html {
     let SetupSectionProps { host, scenario, lang, .. } = props;
     let (scenario, lang) = (&scenario.0, *lang);
     let spec = scenario.spec();
-    let pick = {
-        let host = host.clone();
-        Callback::from(move |place: usize| {
-            if let Some(entry) = PROTOCOLS.get(place) {
-                host.perform(SetupEdit::Protocol(entry));
-            } else {
-                script::switch_to_user_code(&host);
-            }
-        })
-    };
-    let type_count = {
-        let host = host.clone();
-        Callback::from(move |count: Option<f64>| {
-            if let Some(count) = count {
-                host.perform(SetupEdit::Nodes(count as usize));
-            }
-        })
-    };
+    let pick = host.callback(|host, place: usize| {
+        if let Some(entry) = PROTOCOLS.get(place) {
+            host.perform(SetupEdit::Protocol(entry));
+        } else {
+            script::switch_to_user_code(host);
+        }
+    });
+    let type_count = host.callback(|host, count: Option<f64>| {
+        if let Some(count) = count {
+            host.perform(SetupEdit::Nodes(count as usize));
+        }
+    });
     let mut names =
         PROTOCOLS.iter().map(|entry| AttrValue::from(entry.spec.name.get(lang))).collect::<Vec<_>>();
     let chosen = PROTOCOLS.iter().position(|entry| entry == scenario.entry).unwrap_or(PROTOCOLS.len());
@@ -57,17 +51,14 @@ pub(super) fn ProtocolSection(props: &SetupSectionProps) -> Html {
             2 + PROTOCOLS.iter().position(|entry| entry == beside).unwrap_or(PROTOCOLS.len())
         }
     };
-    let pick_other = {
-        let host = host.clone();
-        Callback::from(move |place: usize| {
-            if place == 1 {
-                host.perform(SetupEdit::Fork);
-                return host.perform(Playback::Look(Side::Second));
-            }
-            let entry = place.checked_sub(2).and_then(|place| PROTOCOLS.get(place));
-            host.perform(SetupEdit::Beside(entry));
-        })
-    };
+    let pick_other = host.callback(|host, place: usize| {
+        if place == 1 {
+            host.perform(SetupEdit::Fork);
+            return host.perform(Playback::Look(Side::Second));
+        }
+        let entry = place.checked_sub(2).and_then(|place| PROTOCOLS.get(place));
+        host.perform(SetupEdit::Beside(entry));
+    });
     let title = match (beside, looked_at) {
         (None, _) => words::PROTOCOL.get(lang).to_owned(),
         (Some(_), _) => format!("{}: {}", words::PROTOCOL.get(lang), spec.name.get(lang)),

@@ -125,8 +125,7 @@ fn render_name_row(shown: String, name: &str) -> Html {
 pub(crate) fn RecordedFaultList(props: &PanelProps) -> Html {
     let (scenario, lang) = (props.host.read(|session| Rc::clone(session.scenario())), props.lang);
     let item = |fault: &Fault| {
-        let (host, at) = (props.host.clone(), fault.from);
-        let onclick = Callback::from(move |_: MouseEvent| host.perform(Playback::Seek(at)));
+        let onclick = props.host.perform_on_click(Playback::Seek(fault.from).into());
         let name = props.host.apply_names(&wording::fault::title_with_times(
             fault,
             scenario.weights.len(),

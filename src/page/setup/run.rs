@@ -15,26 +15,14 @@ const SEED_MAX: f64 = 9_007_199_254_740_991.0;
 #[component]
 pub(super) fn RunSection(props: &SetupSectionProps) -> Html {
     let (scenario, lang) = (&props.scenario.0, props.lang);
-    let set_length = {
-        let host = props.host.clone();
-        Callback::from(move |length| host.perform(SetupEdit::Duration(length)))
-    };
-    let set_seed = {
-        let host = props.host.clone();
-        Callback::from(move |seed: Option<f64>| {
-            if let Some(seed) = seed {
-                host.perform(SetupEdit::Seed(seed as u64));
-            }
-        })
-    };
-    let reroll = {
-        let host = props.host.clone();
-        Callback::from(move |_: MouseEvent| host.perform(SetupEdit::Seed(dom::random_seed())))
-    };
-    let by_hand = {
-        let host = props.host.clone();
-        Callback::from(move |on: bool| host.perform(SetupEdit::TimersByHand(on)))
-    };
+    let set_length = props.host.callback(|host, length| host.perform(SetupEdit::Duration(length)));
+    let set_seed = props.host.callback(|host, seed: Option<f64>| {
+        if let Some(seed) = seed {
+            host.perform(SetupEdit::Seed(seed as u64));
+        }
+    });
+    let reroll = props.host.callback(|host, _: MouseEvent| host.perform(SetupEdit::Seed(dom::random_seed())));
+    let by_hand = props.host.callback(|host, on: bool| host.perform(SetupEdit::TimersByHand(on)));
     let body = html! {
         <>
             { (!props.host.read(quorate::session::Session::is_live)).then(|| render_setting_row(words::LENGTH.get(lang), "", html! {

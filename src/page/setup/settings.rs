@@ -47,7 +47,8 @@ pub(super) fn setter(props: &SetupSectionProps, setting: &Setting) -> impl Fn(u6
 pub(super) fn render_control(props: &SetupSectionProps, setting: &'static Setting) -> Html {
     let lang = props.lang;
     let (name, set) = (props.host.setting_name(setting, lang), setter(props, setting));
-    let host = props.host.clone();
+    let set_value =
+        props.host.callback(move |host, value| host.perform(SetupEdit::Setting(setting.id, value)));
     let value = props.scenario.0.settings.get(setting.id).unwrap_or(setting.kind.default_value());
     match (setting.kind, value) {
         (SettingKind::Span { least, most, .. }, SettingValue::Span(now)) => {
@@ -59,9 +60,7 @@ pub(super) fn render_control(props: &SetupSectionProps, setting: &'static Settin
             )
         }
         (SettingKind::Range { least, most, .. }, SettingValue::Range(now)) => {
-            let on_change = Callback::from(move |range| {
-                host.perform(SetupEdit::Setting(setting.id, SettingValue::Range(range)))
-            });
+            let on_change = set_value.reform(SettingValue::Range);
             render_setting_row(name, "", render_time_range(name, lang, now, (least, most), false, &on_change))
         }
         (SettingKind::Number { least, most, .. }, SettingValue::Number(now)) => {
@@ -82,9 +81,7 @@ pub(super) fn render_control(props: &SetupSectionProps, setting: &'static Settin
             )
         }
         (SettingKind::Links, SettingValue::Links(links)) => {
-            let on_draw = Callback::from(move |links| {
-                host.perform(SetupEdit::Setting(setting.id, SettingValue::Links(links)))
-            });
+            let on_draw = set_value.reform(SettingValue::Links);
             let nodes = props.scenario.0.weights.len();
             let matrix = html! { <LinkMatrix host={props.host.clone()} label={name} {nodes} {links} {lang} {on_draw} /> };
             render_setting_row(name, links.count_ones().to_string(), matrix)
@@ -117,8 +114,7 @@ pub(super) fn FlawsSection(props: &SetupSectionProps) -> Html {
         localize(words::FLAW_BREAKS, lang, &[("name", name)])
     };
     let flaw = |flaw: &'static quorate::model::Flaw| {
-        let host = props.host.clone();
-        let switch = Callback::from(move |on| host.perform(SetupEdit::Flaw(flaw.id, on)));
+        let switch = props.host.callback(move |host, on| host.perform(SetupEdit::Flaw(flaw.id, on)));
         html! {
             <div key={flaw.id} class="setting">
                 <Toggle

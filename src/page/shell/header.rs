@@ -36,13 +36,10 @@ pub(super) fn Header(props: &HeaderProps) -> Html {
         .rest
         .clone()
         .unwrap_or_else(|| (Html::default(), html! { <p>{ words::FETCHING.get(lang) }</p> }));
-    let on_open = {
-        let host = host.clone();
-        move |()| {
-            host.load_editing_code();
-            host.refresh();
-        }
-    };
+    let on_open = host.callback(|host, ()| {
+        host.load_editing_code();
+        host.refresh();
+    });
     let is_sandbox = host.read(sandbox::is_sandbox_open);
     let is_open = mode == PageMode::Details;
     let other = if is_open { PageMode::Watch } else { PageMode::Details };
@@ -57,13 +54,10 @@ pub(super) fn Header(props: &HeaderProps) -> Html {
             true => html! { <p class="intro">{ words::INTRO.get(lang) }</p> },
             false => html! { <p title={title.clone()}>{ &title }</p> },
         };
-    let to_sandbox = {
-        let host = host.clone();
-        move |_| {
-            sandbox::open(&host, host.read(|session| session.scenario().entry));
-            crate::platform::dom::focus_soon("live-toggle".to_owned());
-        }
-    };
+    let to_sandbox = host.callback(|host, _| {
+        sandbox::open(host, host.read(|session| session.scenario().entry));
+        crate::platform::dom::focus_soon("live-toggle".to_owned());
+    });
     html! {
         <header class="top">
             <div class="top-title"><h1>{ words::APP.get(lang) }</h1>{ subject }</div>

@@ -19,10 +19,7 @@ pub(super) struct HeaderStatusProps {
 #[component]
 pub(super) fn HeaderStatus(HeaderStatusProps { panel, searches }: &HeaderStatusProps) -> Html {
     let (host, lang) = (&panel.host, panel.lang);
-    let on_show = {
-        let host = host.clone();
-        move |kind| host.show_dialog(DialogKind::Search(kind))
-    };
+    let on_show = host.callback(|host, kind| host.show_dialog(DialogKind::Search(kind)));
     html! {
         <>
             <span class="search-slot"><SearchChip {lang} searches={searches.clone()} {on_show} /></span>

@@ -37,10 +37,11 @@ pub(super) fn ToolsMenu(props: &ToolsMenuProps) -> Html {
     };
     let back =
         [(words::UNDO, History::Undo), (words::REDO, History::Redo), (words::EDITED_HELP, History::Revert)];
-    let back = back.into_iter().zip(props.can_go_back).filter(|(_, can)| *can).map(|((name, action), _)| {
-        let host = host.clone();
-        item(name, Callback::from(move |_| host.perform(action)))
-    });
+    let back = back
+        .into_iter()
+        .zip(props.can_go_back)
+        .filter(|(_, can)| *can)
+        .map(|((name, action), _)| item(name, host.callback(move |host, _| host.perform(action))));
     let (colours, next) = match props.theme {
         Theme::Auto => (words::THEME_AUTO, Theme::Light),
         Theme::Light => (words::THEME_LIGHT, Theme::Dark),

@@ -526,8 +526,7 @@ fn targets_and_descriptions(
 }
 
 fn play_button(host: &Host, lang: Lang) -> Html {
-    let host = host.clone();
-    let play = Callback::from(move |_: MouseEvent| host.perform(Playback::Play));
+    let play = host.callback(|host, _: MouseEvent| host.perform(Playback::Play));
     html! {
         <button class="pic-play" onclick={play}>
             <svg viewBox="0 0 14 14" aria-hidden="true"><path d="M3 1l9 6-9 6z" /></svg>

@@ -79,8 +79,7 @@ fn fork_traces(session: &Session) -> Option<(&Trace, &Trace)> {
 #[hook]
 pub(crate) fn use_divergence_time(host: &Host) -> Option<Option<Time>> {
     let runs = host.read(|session| fork_traces(session).map(|(first, fork)| (first.digest(), fork.digest())));
-    let host = host.clone();
-    *use_memo(runs, move |_| {
+    *use_memo(runs, |_| {
         host.read(|session| fork_traces(session).map(|(first, fork)| first.first_difference_time(fork)))
     })
 }
@@ -93,33 +92,23 @@ fn ForkDivergence(props: &PanelProps) -> Html {
     let diverged_at = use_divergence_time(host);
     let runs = host.read(|session| fork_traces(session).map(|(first, fork)| (first.digest(), fork.digest())));
     let named = host.read(|session| run_name(session, Side::Second, lang));
-    let summary = {
-        let host = host.clone();
-        use_memo((diverged_at, runs, named, lang), move |(diverged_at, _, _, lang)| {
-            diverged_at.flatten().and_then(|_| {
-                host.read(|session| {
-                    let (first, fork) = (session.first().run(), session.lab(Side::Second)?.run());
-                    let names = [Side::First, Side::Second].map(|side| run_name(session, side, *lang));
-                    Some(ComparableSummary::of(fork)?.describe_change(
-                        &ComparableSummary::of(first)?,
-                        names.each_ref().map(String::as_str),
-                        *lang,
-                    ))
-                })
-            })
+    let summary = use_memo((diverged_at, runs, named, lang), |_| {
+        diverged_at.flatten()?;
+        host.read(|session| {
+            let (first, fork) = (session.first().run(), session.lab(Side::Second)?.run());
+            let names = [Side::First, Side::Second].map(|side| run_name(session, side, lang));
+            Some(ComparableSummary::of(fork)?.describe_change(
+                &ComparableSummary::of(first)?,
+                names.each_ref().map(String::as_str),
+                lang,
+            ))
         })
-    };
+    });
     let Some(diverged_at) = diverged_at else { return html! { <p class="parting" /> } };
     let Some(at) = diverged_at else {
         return html! { <p class="parting">{ texts::FORK_SAME.get(lang) }</p> };
     };
-    let go = {
-        let host = host.clone();
-        Callback::from(move |_: MouseEvent| {
-            host.perform(Playback::Pause);
-            host.perform(Playback::Seek(at));
-        })
-    };
+    let go = host.callback(move |host, _| host.pause_at(at));
     html! {
         <p class="parting">
             <span>{ texts::FORK_UNTIL.get(lang) }</span>
@@ -135,10 +124,7 @@ fn ForkDivergence(props: &PanelProps) -> Html {
 fn render_heading(props: &PanelProps, side: Side, name: &str, looked_at: bool) -> Html {
     let PanelProps { host, lang, .. } = props;
     let lang = *lang;
-    let look = {
-        let host = host.clone();
-        Callback::from(move |_: MouseEvent| host.perform(Playback::Look(side)))
-    };
+    let look = host.callback(move |host, _: MouseEvent| host.perform(Playback::Look(side)));
     let label = localize(texts::BESIDE_LOOK, lang, &[("protocol", name)]);
     let second = (side == Side::Second && !host.is_embedded()).then(|| {
         let (chosen, fork) = host.read(|session| {
@@ -148,17 +134,9 @@ fn render_heading(props: &PanelProps, side: Side, name: &str, looked_at: bool) -
             (chosen, fork)
         });
         let options: Vec<AttrValue> = PROTOCOLS.iter().map(|entry| entry.spec.name.get(lang).into()).collect();
-        let (on_pick, close) = (host.clone(), host.clone());
-        let on_pick = Callback::from(move |place: usize| {
-            on_pick.perform(SetupEdit::Beside(PROTOCOLS.get(place)));
-        });
-        let close = Callback::from(move |_: MouseEvent| close.perform(SetupEdit::Beside(None)));
-        let rename = {
-            let host = host.clone();
-            Callback::from(move |name| {
-                host.perform(SetupEdit::ForkName(name));
-            })
-        };
+        let on_pick = host.callback(|host, place: usize| host.perform(SetupEdit::Beside(PROTOCOLS.get(place))));
+        let close = host.callback(|host, _: MouseEvent| host.perform(SetupEdit::Beside(None)));
+        let rename = host.callback(|host, name| host.perform(SetupEdit::ForkName(name)));
         let end = localize(texts::BESIDE_CLOSE, lang, &[("protocol", name)]);
         html! {
             <>

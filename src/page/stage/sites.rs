@@ -30,10 +30,7 @@ pub(super) fn render_node_config(host: &Host, node: NodeId, lang: Lang) -> Optio
     // A twin has no site or configuration of its own.
     scenario.weights.get(node.index())?;
     let own = scenario.sites.iter().find(|site| site.nodes.contains(node));
-    let send = {
-        let host = host.clone();
-        Callback::from(move |change: TopologyEdit| host.perform(change))
-    };
+    let send = host.callback(|host, change: TopologyEdit| host.perform(change));
     let on_change = send.reform(move |name| TopologyEdit::Put(NodeSet::only(node), name));
     let site = html! {
         <>
@@ -48,12 +45,9 @@ pub(super) fn render_node_config(host: &Host, node: NodeId, lang: Lang) -> Optio
     let support = scenario.cluster.is_none().then_some(scenario.entry.heeds);
     let (is_arbiter, is_first) = (scenario.arbiters.contains(node), scenario.leader == Some(node));
     let is_learner = scenario.weights.get(node.index()) == Some(&0);
-    let on_learner = {
-        let host = host.clone();
-        Callback::from(move |_| {
-            host.set_parameter(quorate::scenario::Parameter::Weight(node), is_learner.into(), None)
-        })
-    };
+    let on_learner = host.callback(move |host, _| {
+        host.set_parameter(quorate::scenario::Parameter::Weight(node), is_learner.into(), None)
+    });
     let priority = support.filter(|support| support.priorities && !is_arbiter).map(|_| {
         let value = Some(f64::from(
             host.read(|session| session.run().plan().priority_at(node, session.playhead_target())),
@@ -130,8 +124,7 @@ pub(super) fn render_latency_input(host: &Host, ends: [usize; 2], lang: Lang) ->
         Some(([one, other], known.map(|latency| Span(2 * latency.delay.most.0))))
     })?;
     let label = localize(words::ROUND_TRIP_TO, lang, &[("site", &between[1])]);
-    let host = host.clone();
-    let set = Callback::from(move |delay| host.perform(TopologyEdit::Latency(between.clone(), delay)));
+    let set = host.callback(move |host, delay| host.perform(TopologyEdit::Latency(between.clone(), delay)));
     let on_change = set.reform(|round_trip: Span| Some(Span(round_trip.0.div_ceil(2))));
     Some(html! {
         <label class="pic-votes">

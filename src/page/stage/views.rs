@@ -50,8 +50,7 @@ pub(super) fn render_view_bar(
 ) -> Html {
     let (view, clocks) = (state.borrow().view, state.borrow().clocks);
     let tabs = VIEW_TABS.map(|(own, text)| {
-        let host = host.clone();
-        let onclick = move |_| host.set_view(Some(own));
+        let onclick = host.callback(move |host, _| host.set_view(Some(own)));
         html! { <button type="button" aria-pressed={(own == view).to_string()} {onclick}>{ text.get(lang) }</button> }
     });
     let (hint, controls) = match view {

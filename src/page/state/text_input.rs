@@ -69,10 +69,7 @@ pub(super) fn StateTextForm(editor: &StateEditorContext) -> Html {
             ("state", text!("Type each acceptor's value and ballot, such as X@1 / Y@2 / -, and press Enter."))
         }
     };
-    let undo = {
-        let host = editor.host.clone();
-        move |_| host.perform(History::Undo)
-    };
+    let undo = editor.host.callback(|host, _| host.perform(History::Undo));
     let clear = editor.click_callback(StateEdit::Clear).reform(move |event| {
         reset.emit(());
         event

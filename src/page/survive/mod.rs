@@ -132,8 +132,7 @@ pub(crate) fn FaultTolerancePanel(props: &PanelProps) -> Html {
 
 /// Renders a collapsed `<details>` section. Toggling it refreshes the page, so that an embedding iframe can be resized.
 fn render_collapsible(host: &Host, summary: &str, content: Html) -> Html {
-    let host = host.clone();
-    html! { <details ontoggle={move |_| host.refresh()}><summary>{ summary.to_owned() }</summary>{ content }</details> }
+    html! { <details ontoggle={host.callback(|host, _: Event| host.refresh())}><summary>{ summary.to_owned() }</summary>{ content }</details> }
 }
 
 /// Renders the assumptions that the fault-tolerance analysis made about the cluster. Confirming an assumption

@@ -91,16 +91,12 @@ pub(super) fn ClusterImportForm(props: &ClusterImportFormProps) -> Html {
     let names = std::iter::once(words::READY).chain(CLUSTER_PRESETS.iter().map(|ready| ready.name));
     let options: Vec<AttrValue> = names.map(|name| name.get(lang).into()).collect();
     let again = use_force_update();
-    let on_pick = {
-        let host = host.clone();
-        Callback::from(move |place: usize| {
-            let ready = place
-                .checked_sub(1)
-                .and_then(|place| Cluster::from_json(CLUSTER_PRESETS[place].document).ok());
-            ready.into_iter().for_each(|cluster| open_cluster(&host, &cluster, false));
-            again.force_update();
-        })
-    };
+    let on_pick = host.callback(move |host, place: usize| {
+        let ready =
+            place.checked_sub(1).and_then(|place| Cluster::from_json(CLUSTER_PRESETS[place].document).ok());
+        ready.into_iter().for_each(|cluster| open_cluster(host, &cluster, false));
+        again.force_update();
+    });
     let toggle = {
         let is_pasting = is_pasting.clone();
         Callback::from(move |_| is_pasting.set(!*is_pasting))

@@ -57,24 +57,21 @@ impl ScenarioFaultRef {
 pub(super) fn FaultBarView(props: &FaultBarViewProps) -> Html {
     let FaultBarViewProps { host, mark, planned, lanes, chosen, label, lang } = props;
     let (place, lang) = (mark.place, *lang);
-    let onkeydown = {
-        let host = host.clone();
-        Callback::from(move |event: KeyboardEvent| {
-            // Read the current state, because the previous key press may not have been rendered yet.
-            let is_on = |session: &Session| Some(session.focused().scenario().faults.get(place)?.enabled);
-            let Some(is_on) = host.read(is_on) else { return };
-            match event.key().as_str() {
-                "e" | "E" if !event.ctrl_key() && !event.meta_key() && !host.is_narrated() => {
-                    host.perform(FaultEdit::Enable(place, !is_on));
-                }
-                "Delete" | "Backspace" => remove_focused_item(&host, FaultEdit::Remove(place)),
-                "Enter" | " " => host.perform(Playback::Select(Selection::Fault(place))),
-                _ => return,
+    let onkeydown = host.callback(move |host, event: KeyboardEvent| {
+        // Read the current state, because the previous key press may not have been rendered yet.
+        let is_on = |session: &Session| Some(session.focused().scenario().faults.get(place)?.enabled);
+        let Some(is_on) = host.read(is_on) else { return };
+        match event.key().as_str() {
+            "e" | "E" if !event.ctrl_key() && !event.meta_key() && !host.is_narrated() => {
+                host.perform(FaultEdit::Enable(place, !is_on));
             }
-            event.prevent_default();
-            event.stop_propagation();
-        })
-    };
+            "Delete" | "Backspace" => remove_focused_item(host, FaultEdit::Remove(place)),
+            "Enter" | " " => host.perform(Playback::Select(Selection::Fault(place))),
+            _ => return,
+        }
+        event.prevent_default();
+        event.stop_propagation();
+    });
     let panes = mark.panes.as_slice();
     // A fault that hits no node has no box, but can still be reached by keyboard.
     let first = panes.first().unwrap_or(&FaultBarRect { x: 0.0, y: 0.0, width: 0.0, height: 0.0 });
@@ -188,14 +185,8 @@ pub(super) fn FaultToolbar(props: &FaultToolbarProps) -> Html {
             crate::platform::dom::set_css_property(&node, "transform", &place);
         });
     }
-    let switch = {
-        let host = host.clone();
-        Callback::from(move |_: MouseEvent| host.perform(FaultEdit::Enable(place, !on)))
-    };
-    let remove = {
-        let host = host.clone();
-        Callback::from(move |_: MouseEvent| host.perform(FaultEdit::Remove(place)))
-    };
+    let switch = host.callback(move |host, _: MouseEvent| host.perform(FaultEdit::Enable(place, !on)));
+    let remove = host.callback(move |host, _: MouseEvent| host.perform(FaultEdit::Remove(place)));
     let stay = Callback::from(|event: PointerEvent| event.stop_propagation());
     html! {
         <div class="pic-chip" ref={node} onpointerdown={stay} role="group" aria-label={mark.name.clone()}>

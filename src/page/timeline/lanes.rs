@@ -181,8 +181,7 @@ fn render_failure_flags(host: &Host, lanes: &Lanes, lang: Lang) -> Html {
                 let is_stuck = matches!(select_on_click, Selection::Stuck(_));
                 let shape = if is_stuck { draw::stop_sign_path(x) } else { draw::violation_flag_path(x) };
                 let go = move |host: &Host| {
-                    host.perform(Playback::Pause);
-                    host.perform(Playback::Seek(at));
+                    host.pause_at(at);
                     host.perform(Playback::Select(select_on_click));
                 };
                 let onpointerdown = Callback::from(move |event: PointerEvent| {

@@ -46,11 +46,10 @@ pub(super) fn render_markers(host: &Host, lanes: &Lanes, line: Option<f64>, lang
             .collect::<Vec<_>>()
     });
     let pin = |(lie, at, name): (Lie, Time, String)| {
-        let host = host.clone();
-        let onkeydown = Callback::from(move |event: KeyboardEvent| {
+        let onkeydown = host.callback(move |host, event: KeyboardEvent| {
             if ["Delete", "Backspace"].contains(&event.key().as_str()) {
                 event.stop_propagation();
-                remove_lie(&host, lie);
+                remove_lie(host, lie);
             }
         });
         let place = format!(

@@ -202,31 +202,27 @@ fn ActionMarker(props: &ActionMarkerProps) -> Html {
         })
     };
     let drop = Callback::from(move |_: PointerEvent| *drag.borrow_mut() = None);
-    let onkeydown = {
-        let host = props.host.clone();
-        Callback::from(move |event: KeyboardEvent| {
-            let step = |by: i64| {
-                // The result of the last key may not be rendered yet.
-                let hand =
-                    host.read(|session| session.focused().scenario().manual_actions.get(place).copied());
-                if let Some(hand) = hand {
-                    let gesture = gestures.current_id();
-                    host.perform(Command::edit(
-                        ManualEdit::Move { place, hand, by, is_step: true },
-                        Some(gesture),
-                    ));
-                }
-            };
-            match event.key().as_str() {
-                "ArrowLeft" | "ArrowDown" => step(-ARROW_KEY_STEP_US),
-                "ArrowRight" | "ArrowUp" => step(ARROW_KEY_STEP_US),
-                "Delete" | "Backspace" => remove_focused_item(&host, ManualEdit::Remove(place)),
-                _ => return,
+    let onkeydown = props.host.callback(move |host, event: KeyboardEvent| {
+        let step = |by: i64| {
+            // The result of the last key may not be rendered yet.
+            let hand = host.read(|session| session.focused().scenario().manual_actions.get(place).copied());
+            if let Some(hand) = hand {
+                let gesture = gestures.current_id();
+                host.perform(Command::edit(
+                    ManualEdit::Move { place, hand, by, is_step: true },
+                    Some(gesture),
+                ));
             }
-            event.prevent_default();
-            event.stop_propagation();
-        })
-    };
+        };
+        match event.key().as_str() {
+            "ArrowLeft" | "ArrowDown" => step(-ARROW_KEY_STEP_US),
+            "ArrowRight" | "ArrowUp" => step(ARROW_KEY_STEP_US),
+            "Delete" | "Backspace" => remove_focused_item(host, ManualEdit::Remove(place)),
+            _ => return,
+        }
+        event.prevent_default();
+        event.stop_propagation();
+    });
     html! {
         <g
             class={classes!("pic-pin", is_in_vain.then_some("off"))}

@@ -165,8 +165,7 @@ pub(crate) fn Timeline(TimelineProps { panel, playback, details, is_figure }: &T
         )
     }));
     let [tools, node_lanes] = details.as_ref().map_or_else(Default::default, |render| {
-        let host = host.clone();
-        let on_range = Callback::from(move |(from, until): (f64, f64)| {
+        let on_range = host.callback(move |host, (from, until): (f64, f64)| {
             zoom.set((until - from < whole).then_some((from, until)));
             host.refresh();
         });
@@ -355,16 +354,13 @@ fn seek_by_pointer(
             }
         })
     };
-    let onpointerup = {
-        let host = host.clone();
-        Callback::from(move |event: PointerEvent| {
-            if *is_scrubbing.borrow() && event.type_() == "pointerup" {
-                seek_to_pointer(&event);
-            }
-            is_scrubbing.replace(false);
-            host.refresh();
-        })
-    };
+    let onpointerup = host.callback(move |host, event: PointerEvent| {
+        if *is_scrubbing.borrow() && event.type_() == "pointerup" {
+            seek_to_pointer(&event);
+        }
+        is_scrubbing.replace(false);
+        host.refresh();
+    });
     [onpointerdown, onpointermove, onpointerup]
 }
 

@@ -444,8 +444,7 @@ fn secondary_buttons(
     });
     // During that replay, the main button steps to the next event, and this one continues the lesson.
     let past = snapshot.goal.as_ref().filter(|trial| trial.is_reached() && !trial.is_last && snapshot.playing && !snapshot.is_replaying_goal).map(|_| {
-        let host = host.clone();
-        let onclick = Callback::from(move |_: MouseEvent| {
+        let onclick = host.callback(move |host, _: MouseEvent| {
             host.perform(Playback::Pause);
             host.perform(Playback::Tell(1));
         });
