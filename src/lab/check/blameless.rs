@@ -92,14 +92,12 @@ impl Property for NoConflictingVotes {
         *last = now.signed.last().copied();
         let votes = pair?;
         Some(Box::new(Witness {
-            text: text!(
-                "{signed}. The node is honest, but these two votes would count as proof that it is \
-                 Byzantine."
-            ),
             args: conflicting_votes_args(self.spec, step.node, &votes).to_vec(),
             nodes: NodeSet::only(step.node),
-            cells: Vec::new(),
-            quorums: None,
+            ..Witness::plain(text!(
+                "{signed}. The node is honest, but these two votes would count as proof that it is \
+                 Byzantine."
+            ))
         }))
     }
 }

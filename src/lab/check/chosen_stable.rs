@@ -2,7 +2,7 @@
 
 use super::Property;
 use super::acceptances::Acceptances;
-use crate::model::{Arg, ArgKind, Ballot, Command, NodeSet, PropertySpec, Witness};
+use crate::model::{Arg, Ballot, Command, NodeSet, PropertySpec, Witness};
 use crate::quorum::Phase;
 use crate::sim::{Nodes, ObservedStep};
 
@@ -95,10 +95,10 @@ impl ChosenStable {
             text,
             args: vec![
                 ("first", value_arg(first.1)),
-                ("early", ballot_arg(first.0)),
+                ("early", Arg::from(first.0)),
                 ("one", Arg::Nodes(one)),
                 ("second", value_arg(second.1)),
-                ("late", ballot_arg(second.0)),
+                ("late", Arg::from(second.0)),
                 ("two", Arg::Nodes(two)),
                 ("apart", Arg::Nodes(apart)),
             ],
@@ -138,7 +138,7 @@ impl ChosenStable {
         let args = vec![
             ("node", Arg::from(step.node)),
             ("second", value_arg(command)),
-            ("number", ballot_arg(number)),
+            ("number", Arg::from(number)),
             ("most", Arg::Nodes(most)),
             ("weight", Arg::from(weight)),
             ("needed", Arg::from(needed)),
@@ -164,8 +164,4 @@ impl Property for ChosenStable {
 
 fn value_arg(command: Command) -> Arg {
     Arg::from(command.op.value())
-}
-
-const fn ballot_arg(ballot: Ballot) -> Arg {
-    Arg::Packed(ArgKind::Ballot, ballot.bits())
 }

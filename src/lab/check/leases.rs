@@ -124,18 +124,16 @@ impl Property for NoLateWrites {
         let known = self.expired_leases.insert(step.node, lease)?;
         let is_late = (known.key, known.token) == (lease.key, lease.token) && known.writes < lease.writes;
         is_late.then(|| Witness {
-            text: text!(
-                "{node} sent a write although it knew that lease {token} on lock {lock} had expired. \
-                 Another client may hold the lock by now."
-            ),
             args: vec![
                 ("node", Arg::from(step.node)),
                 ("token", Arg::from(lease.token)),
                 ("lock", Arg::Key(lease.key)),
             ],
             nodes: NodeSet::only(step.node),
-            cells: Vec::new(),
-            quorums: None,
+            ..Witness::plain(text!(
+                "{node} sent a write although it knew that lease {token} on lock {lock} had expired. \
+                 Another client may hold the lock by now."
+            ))
         })
     }
 }

@@ -82,7 +82,7 @@ pub use participants_decide::AllParticipantsDecide;
 pub use serializable::Serializable;
 pub use service::{ServiceStatus, shards, writes_end_time};
 pub use stale_read::StaleRead;
-pub use stall_cause::ProgressRequirements;
+pub use stall_cause::{ProgressRequirements, actual_disjoint_quorums};
 pub use timely_decision::TimelyDecision;
 pub use timely_election::TimelyElection;
 pub use timely_propagation::TimelyPropagation;

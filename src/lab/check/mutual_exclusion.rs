@@ -83,11 +83,6 @@ impl MutualExclusion {
             return None;
         }
         Some(Witness {
-            text: text!(
-                "{storage} accepted a write from {by} (lease {token} on lock {lock}) after a later holder, \
-                 {other} (lease {later}), had accessed the data. Both clients were in the critical section \
-                 at the same time, so an update can be lost."
-            ),
             args: vec![
                 ("storage", Arg::from(storage)),
                 ("by", Arg::from(by)),
@@ -97,8 +92,11 @@ impl MutualExclusion {
                 ("later", Arg::from(later)),
             ],
             nodes: [storage, by, other].into_iter().collect::<NodeSet>(),
-            cells: Vec::new(),
-            quorums: None,
+            ..Witness::plain(text!(
+                "{storage} accepted a write from {by} (lease {token} on lock {lock}) after a later holder, \
+                 {other} (lease {later}), had accessed the data. Both clients were in the critical section \
+                 at the same time, so an update can be lost."
+            ))
         })
     }
 }

@@ -40,14 +40,12 @@ impl Property for NoNeedlessAbort {
                 return None;
             }
             Some(Witness {
-                text: text!(
-                    "{node} aborted transaction {tx}, although every participant voted yes and no node was \
-                     suspected of having failed."
-                ),
                 args: vec![("node", Arg::from(step.node)), ("tx", Arg::from(tx))],
                 nodes: NodeSet::only(step.node),
-                cells: Vec::new(),
-                quorums: None,
+                ..Witness::plain(text!(
+                    "{node} aborted transaction {tx}, although every participant voted yes and no node was \
+                     suspected of having failed."
+                ))
             })
         })
     }

@@ -73,7 +73,6 @@ impl P2c {
     fn ballot_reuse_witness(&self, node: NodeId, number: Ballot, one: Command, two: Command) -> Witness {
         let set = |command| self.acceptances.acceptors_of((number, command));
         Witness {
-            text: text!("{node} used ballot {ballot} twice. It first proposed “{one}” and then “{two}”."),
             args: vec![
                 ("node", Arg::from(node)),
                 ("ballot", Arg::from(number)),
@@ -81,8 +80,9 @@ impl P2c {
                 ("two", Arg::from(two.op.value())),
             ],
             nodes: NodeSet::only(node).or(set(one)).or(set(two)),
-            cells: Vec::new(),
-            quorums: None,
+            ..Witness::plain(text!(
+                "{node} used ballot {ballot} twice. It first proposed “{one}” and then “{two}”."
+            ))
         }
     }
 }
@@ -126,12 +126,6 @@ impl Property for P2c {
             accepted_by: NodeSet::EMPTY,
         });
         Some(Witness {
-            text: text!(
-                "{node} proposed “{value}” in ballot {ballot}, but {by} accepted “{other}” in ballot \
-                 {earlier}. The acceptors whose state permits proposing “{value}” ({backers}) have only \
-                 {weight} of the {needed} votes needed for a prepare quorum, so “{other}” may already have \
-                 been chosen."
-            ),
             args: vec![
                 ("node", Arg::from(step.node)),
                 ("value", Arg::from(command.op.value())),
@@ -144,8 +138,12 @@ impl Property for P2c {
                 ("needed", Arg::from(needed)),
             ],
             nodes: NodeSet::only(step.node).or(conflict.accepted_by),
-            cells: Vec::new(),
-            quorums: None,
+            ..Witness::plain(text!(
+                "{node} proposed “{value}” in ballot {ballot}, but {by} accepted “{other}” in ballot \
+                 {earlier}. The acceptors whose state permits proposing “{value}” ({backers}) have only \
+                 {weight} of the {needed} votes needed for a prepare quorum, so “{other}” may already have \
+                 been chosen."
+            ))
         })
     }
 }

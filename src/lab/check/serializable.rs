@@ -67,11 +67,6 @@ impl Property for Serializable {
         let (key, earlier, later) = found?;
         let number = |number: u32| Arg::Packed(ArgKind::Number, number);
         Some(Witness {
-            text: text!(
-                "On {node}, transaction c{one}.{first} overwrote the value that c{other}.{second} wrote to \
-                 {key}, but elsewhere they took effect in the opposite order. No serial order explains \
-                 both."
-            ),
             args: vec![
                 ("node", Arg::Packed(ArgKind::Node, u32::from(step.node.0))),
                 ("key", Arg::Packed(ArgKind::Key, key.pack())),
@@ -81,8 +76,11 @@ impl Property for Serializable {
                 ("second", number(earlier.seq)),
             ],
             nodes: NodeSet::only(step.node),
-            cells: Vec::new(),
-            quorums: None,
+            ..Witness::plain(text!(
+                "On {node}, transaction c{one}.{first} overwrote the value that c{other}.{second} wrote to \
+                 {key}, but elsewhere they took effect in the opposite order. No serial order explains \
+                 both."
+            ))
         })
     }
 }

@@ -43,7 +43,7 @@ pub(super) fn possible_disjoint_quorums(
 /// Replaces two `possible` disjoint quorums with the actual quorums that `pick` selects from the run. Returns
 /// `None` if `pick` finds none or they overlap, in which case the quorum rule is not the cause. Returns `possible`
 /// unchanged in a search that does not record the run.
-pub(super) fn actual_disjoint_quorums(
+pub fn actual_disjoint_quorums(
     nodes: &dyn Nodes,
     possible: Option<(NodeSet, NodeSet)>,
     pick: impl FnOnce(&[CompletedQuorum]) -> Option<(&CompletedQuorum, &CompletedQuorum)>,

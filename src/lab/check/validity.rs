@@ -134,10 +134,8 @@ impl Property for Validity {
 
 fn invalid_value_witness(node: NodeId, value: Option<Value>, text: Text) -> Box<Witness> {
     Box::new(Witness {
-        text,
         args: vec![("node", Arg::from(node)), ("value", Arg::from(value))],
         nodes: NodeSet::only(node),
-        cells: Vec::new(),
-        quorums: None,
+        ..Witness::plain(text)
     })
 }

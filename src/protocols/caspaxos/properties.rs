@@ -88,11 +88,11 @@ impl ChangeChain {
         };
         let args = vec![
             ("key", Arg::Packed(ArgKind::Key, key.pack())),
-            ("first", value_arg(first.value)),
-            ("chosen", ballot_arg(chosen)),
+            ("first", Arg::from(first.value)),
+            ("chosen", Arg::from(chosen)),
             ("one", Arg::Nodes(one)),
-            ("second", value_arg(second.value)),
-            ("late", ballot_arg(late)),
+            ("second", Arg::from(second.value)),
+            ("late", Arg::from(late)),
             ("apart", Arg::Nodes(apart)),
         ];
         let quorums = missed.then_some((one, apart));
@@ -118,21 +118,19 @@ impl ChangeChain {
             Some(_) | None => false,
         };
         (!fits).then(|| Witness {
-            text: text!(
-                "{node} accepted a change that no client requested, from {key} = {old} in ballot {from} to \
-                 {key} = {value} in ballot {late}."
-            ),
             args: vec![
                 ("node", Arg::from(step.node)),
                 ("key", Arg::Packed(ArgKind::Key, held.key.pack())),
-                ("value", value_arg(held.value)),
-                ("late", ballot_arg(held.version)),
-                ("old", value_arg(old)),
-                ("from", ballot_arg(held.from)),
+                ("value", Arg::from(held.value)),
+                ("late", Arg::from(held.version)),
+                ("old", Arg::from(old)),
+                ("from", Arg::from(held.from)),
             ],
             nodes: NodeSet::only(step.node),
-            cells: Vec::new(),
-            quorums: None,
+            ..Witness::plain(text!(
+                "{node} accepted a change that no client requested, from {key} = {old} in ballot {from} to \
+                 {key} = {value} in ballot {late}."
+            ))
         })
     }
 }
@@ -181,14 +179,6 @@ impl Property for ChangeChain {
         }
         witness
     }
-}
-
-fn value_arg(value: Option<Value>) -> Arg {
-    Arg::from(value)
-}
-
-const fn ballot_arg(ballot: Ballot) -> Arg {
-    Arg::Packed(ArgKind::Ballot, ballot.bits())
 }
 
 #[cfg(test)]

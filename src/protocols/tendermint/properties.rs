@@ -48,10 +48,6 @@ impl Property for ValidCertificates {
         let (stake, needed) = nodes.rule().count(vote.phase.into(), signers);
         (stake < needed).then(|| {
             Box::new(Witness {
-                text: text!(
-                    "At height {height}, {node} treated the votes from {signers} as a quorum. Their total \
-                     stake is {stake}, but a quorum needs {needed}."
-                ),
                 args: vec![
                     ("height", Arg::from(vote.slot)),
                     ("node", Arg::from(step.node)),
@@ -60,8 +56,10 @@ impl Property for ValidCertificates {
                     ("needed", Arg::from(needed)),
                 ],
                 nodes: NodeSet::only(step.node),
-                cells: Vec::new(),
-                quorums: None,
+                ..Witness::plain(text!(
+                    "At height {height}, {node} treated the votes from {signers} as a quorum. Their total \
+                     stake is {stake}, but a quorum needs {needed}."
+                ))
             })
         })
     }

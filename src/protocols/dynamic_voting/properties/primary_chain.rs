@@ -37,10 +37,6 @@ impl Property for PrimaryChain {
             [self.members_by_epoch.range(..epoch).next_back(), self.members_by_epoch.range(epoch..).next()];
         let rival = neighbours.into_iter().flatten().find(|(_, members)| members.and(own).is_empty());
         let witness = rival.map(|(other, members)| Witness {
-            text: text!(
-                "The consecutive primary components of epoch {first} ({one}) and epoch {second} ({two}) \
-                 have no member in common, so they can serve clients independently."
-            ),
             args: vec![
                 ("first", Arg::from(Ballot::from_bits(*other))),
                 ("one", Arg::Nodes(*members)),
@@ -48,8 +44,10 @@ impl Property for PrimaryChain {
                 ("two", Arg::Nodes(own)),
             ],
             nodes: members.or(own),
-            cells: Vec::new(),
-            quorums: None,
+            ..Witness::plain(text!(
+                "The consecutive primary components of epoch {first} ({one}) and epoch {second} ({two}) \
+                 have no member in common, so they can serve clients independently."
+            ))
         });
         self.members_by_epoch.insert(epoch, own);
         witness

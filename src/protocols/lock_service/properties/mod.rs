@@ -48,10 +48,6 @@ impl Property for TokensRise {
         let before = out_of_order.next().map(|((_, highest), holder)| (*highest, *holder));
         self.grant_recipients.entry((key, token)).or_insert(step.node);
         before.map(|(highest, holder)| Witness {
-            text: text!(
-                "{node} was granted lock {lock} with token {token}, although {other} had already received \
-                 token {highest} for that lock."
-            ),
             args: vec![
                 ("node", Arg::Packed(NodeId::KIND, step.node.pack())),
                 ("lock", Arg::Key(key)),
@@ -60,8 +56,10 @@ impl Property for TokensRise {
                 ("other", Arg::Packed(NodeId::KIND, holder.pack())),
             ],
             nodes: [step.node, holder].into_iter().collect::<NodeSet>(),
-            cells: Vec::new(),
-            quorums: None,
+            ..Witness::plain(text!(
+                "{node} was granted lock {lock} with token {token}, although {other} had already received \
+                 token {highest} for that lock."
+            ))
         })
     }
 }

@@ -31,11 +31,9 @@ impl Property for OnePrimary {
         let leads = |node: &NodeId| *node != step.node && nodes.inspect(*node).leads;
         let other = nodes.up().iter().find(leads)?;
         Some(Witness {
-            text: text!("{one} and {two} are both acting as the primary and serving clients."),
             args: vec![("one", Arg::from(other)), ("two", Arg::from(step.node))],
             nodes: NodeSet::only(step.node).or(NodeSet::only(other)),
-            cells: Vec::new(),
-            quorums: None,
+            ..Witness::plain(text!("{one} and {two} are both acting as the primary and serving clients."))
         })
     }
 }

@@ -1,7 +1,7 @@
 //! Primary integrity: before a primary broadcasts, it has delivered the transactions of earlier epochs.
 
 use super::broadcasts::delivered_transactions;
-use crate::check::Property;
+use crate::check::{Property, actual_disjoint_quorums};
 use crate::model::{Arg, Index, NodeId, NodeSet, Op, PropertySpec, Witness};
 use crate::quorum::{Phase, check_intersection};
 use crate::sim::{Nodes, ObservedStep};
@@ -51,22 +51,14 @@ impl PrimaryIntegrity {
     ) -> Option<Witness> {
         let (of, by) = self.first_deliveries.get(slot.0.checked_sub(1)? as usize).copied().flatten()?;
         let held = nodes.inspect(by).log.and_then(|log| log.get(slot)).map_or(Op::Noop, |it| it.command.op);
-        let quorums = check_intersection(nodes.rule(), self.discovery_phase, self.commit_phase)
-            .disjoint
-            .and_then(|possible| {
-                let Some(all) = nodes.quorums() else { return Some(possible) };
-                let promised = all
-                    .iter()
-                    .rfind(|quorum| (quorum.phase, quorum.by) == (self.discovery_phase, primary))?;
-                let mut commits =
-                    all.iter().filter(|quorum| quorum.phase == self.commit_phase && quorum.covers(slot));
-                let committed = commits.rfind(|quorum| quorum.by != primary)?;
-                promised
-                    .members
-                    .and(committed.members)
-                    .is_empty()
-                    .then_some((promised.members, committed.members))
-            });
+        let possible = check_intersection(nodes.rule(), self.discovery_phase, self.commit_phase).disjoint;
+        let quorums = actual_disjoint_quorums(nodes, possible, |all| {
+            let promised =
+                all.iter().rfind(|quorum| (quorum.phase, quorum.by) == (self.discovery_phase, primary));
+            let mut commits =
+                all.iter().filter(|quorum| quorum.phase == self.commit_phase && quorum.covers(slot));
+            promised.zip(commits.rfind(|quorum| quorum.by != primary))
+        });
         let mut args = vec![
             ("primary", Arg::from(primary)),
             ("epoch", Arg::from(epoch)),
