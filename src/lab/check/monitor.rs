@@ -50,6 +50,7 @@ struct LivenessCheck {
 
 /// Checks a run's properties. It records the first violation of each safety property, and the outcome of each
 /// liveness property and coverage point.
+#[derive(Default)]
 pub struct Monitor {
     results: Vec<PropertyResult>,
     safety_checks: Vec<ActiveCheck<dyn Property>>,
@@ -84,25 +85,7 @@ impl Monitor {
     /// Creates a monitor for the given safety properties.
     #[must_use]
     pub fn new(properties: Vec<Box<dyn Property>>) -> Self {
-        let mut monitor = Self {
-            results: Vec::new(),
-            safety_checks: Vec::new(),
-            linearizability_check: None,
-            liveness_checks: Vec::new(),
-            unfinished_liveness_checks: Cell::default(),
-            coverage_checks: Vec::new(),
-            violations: Vec::new(),
-            fork_evidence: None,
-            missed_deadlines: Vec::new(),
-            overdue_at_end: Vec::new(),
-            inconclusive_periods: Vec::new(),
-            skipped_property_count: 0,
-            reply_events: Vec::new(),
-            recovery_phase: RecoveryPhase::default(),
-            longest_time_limit: Span(0),
-            next_deadline: NEVER,
-            has_ended: false,
-        };
+        let mut monitor = Self { next_deadline: NEVER, ..Self::default() };
         for property in properties {
             let result_index = monitor.register_property(property.word(), PropertyKind::Always, false);
             monitor.safety_checks.push(ActiveCheck { result_index, property });
@@ -368,10 +351,6 @@ impl Observer for Monitor {
         if self.next_deadline < at {
             self.record_missed_deadlines(nodes, at);
         }
-    }
-
-    fn as_any(&mut self) -> Option<&mut dyn std::any::Any> {
-        Some(self)
     }
 
     fn observe(&mut self, nodes: &dyn Nodes, now: &Inspection<'_>, step: &ObservedStep<'_>) {

@@ -107,14 +107,14 @@ impl ShardPlacement {
 /// shard.apply(&Command { op: Op::End { tx, commit: true, suspects: false }, ..Command::NOOP });
 /// assert_eq!((shard.get(y), shard.outcome(tx)), (Some(Value(7)), Some(true)));
 /// ```
-#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Shard {
     placement: ShardPlacement,
     /// The registers that have been written, sorted by key.
     registers: Vec<StoredRegister>,
     /// The transactions that other shards coordinate, and that have not ended yet.
     prepared: Vec<Transaction>,
-    applied_requests: Sessions,
+    pub(super) applied_requests: Sessions,
     /// The compare-and-set requests that failed because the register did not hold the expected value.
     failed_cas_requests: Sessions,
     /// The transactions that were aborted.
@@ -134,14 +134,7 @@ impl Shard {
     /// Creates an empty shard.
     #[must_use]
     pub fn new(placement: ShardPlacement) -> Self {
-        Self {
-            placement,
-            registers: Vec::new(),
-            prepared: Vec::new(),
-            applied_requests: Sessions::default(),
-            failed_cas_requests: Sessions::default(),
-            aborted_requests: Sessions::default(),
-        }
+        Self { placement, ..Self::default() }
     }
 
     /// Returns this shard's index and replicas.
@@ -291,17 +284,6 @@ impl Shard {
     #[must_use]
     pub fn stored(&self) -> &[StoredRegister] {
         &self.registers
-    }
-
-    /// The requests that were applied.
-    #[must_use]
-    pub(crate) fn sessions(&self) -> &Sessions {
-        &self.applied_requests
-    }
-
-    /// Marks a request as applied without executing it, so that a retry has no effect.
-    pub(crate) fn mark_applied(&mut self, request: RequestId) {
-        self.applied_requests.insert(request);
     }
 
     /// Appends the contents of the shard to `out`, for the table of all nodes' states.

@@ -173,12 +173,6 @@ impl<E: Copy> Queue<E> {
     }
 }
 
-impl<E: Copy> Default for Queue<E> {
-    fn default() -> Self {
-        Self::new()
-    }
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;

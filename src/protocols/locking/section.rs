@@ -28,9 +28,10 @@ pub(crate) struct HeldLease {
 }
 
 /// The client's progress with its first queued request.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 enum CriticalSectionStage {
     /// The lock client has no request to execute.
+    #[default]
     Idle,
     /// The client waits for the lock.
     AwaitingLock,
@@ -45,7 +46,7 @@ enum CriticalSectionStage {
 }
 
 /// A lock client's request queue and its progress through the critical section.
-#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub(crate) struct CriticalSection {
     request_queue: VecDeque<Command>,
     stage: CriticalSectionStage,
@@ -67,19 +68,6 @@ pub(crate) struct LockActions {
     pub back: Option<HeldLease>,
     /// The lock to acquire.
     pub ask: Option<Key>,
-}
-
-impl Default for CriticalSection {
-    fn default() -> Self {
-        Self {
-            request_queue: VecDeque::new(),
-            stage: CriticalSectionStage::Idle,
-            acquire_retries: 0,
-            completed_under_grant: 0,
-            writes_under_grant: 0,
-            just_released: None,
-        }
-    }
 }
 
 impl CriticalSection {

@@ -15,7 +15,7 @@ use std::ops::ControlFlow::{self, Break, Continue};
 const RESENT_PROPOSALS_MAX: usize = 8;
 
 /// The state of a leader.
-#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Leader {
     /// The slot of the next command.
     pub next: Index,
@@ -152,20 +152,14 @@ impl Leader {
     fn new(config: &Config, first: Index) -> Self {
         Self {
             next: first,
-            open: BTreeMap::new(),
-            queue: VecDeque::new(),
-            deferred: Vec::new(),
-            pending_requests: BTreeSet::new(),
-            reproposed_requests: BTreeSet::new(),
             last_inherited_slot: first - 1,
             next_slot_at_last_heartbeat: first,
-            oldest_stalled_slot: (Index(0), 0),
-            clock: LogClock::default(),
             acked_heartbeat_times: if config.lease.is_some() {
                 vec![0; config.rule.nodes()]
             } else {
                 Vec::new()
             },
+            ..Self::default()
         }
     }
 

@@ -7,7 +7,7 @@ use crate::model::{Ballot, Command, Key, NodeId, Op, RequestId, Term};
 use std::collections::BTreeSet;
 
 /// The state that only a leader has.
-#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub(super) struct ShardLeader {
     pub(super) term: Term,
     /// Transactions that this leader coordinates and has not decided, the oldest first. They hold locks here.
@@ -53,18 +53,7 @@ impl ShardLeader {
             ctx.because(Why::TakeUp { doubts });
         }
         let held = server.in_doubt().iter().map(|known| (known.id, known.keys));
-        let mut leader = Self {
-            term: server.term(),
-            open_transactions: Vec::new(),
-            participant_locks: held.collect(),
-            unapplied_outcomes: BTreeSet::new(),
-            lock_waiters: Vec::new(),
-            waiting_request_ids: BTreeSet::new(),
-            has_released_lock: false,
-            outcome_requesters: Vec::new(),
-            is_retry_timer_running: false,
-            is_in_doubt_timer_running: false,
-        };
+        let mut leader = Self { term: server.term(), participant_locks: held.collect(), ..Self::default() };
         server
             .raft
             .unapplied_commands()

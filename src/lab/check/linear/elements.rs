@@ -55,6 +55,7 @@ impl MembershipEffect {
 }
 
 /// The current state of one set element. In each array, index 0 is for absence and index 1 is for presence.
+#[derive(Default)]
 struct SetElementState {
     is_present: bool,
     /// The time at which the element was last added or removed.
@@ -130,14 +131,7 @@ pub(super) fn linearize(calls: &[Call], op_indices: &[u32]) -> Result<Vec<u32>, 
         events.extend(call.returned.map(|(at, _)| (at, true, *op_index, effect)));
     }
     events.sort_unstable_by_key(|(at, ..)| *at);
-    let (pending_updates, pending_observers) = Default::default();
-    let mut element = SetElementState {
-        is_present: false,
-        last_change_at: 0,
-        pending_updates,
-        pending_observers,
-        linearization: Vec::new(),
-    };
+    let mut element = SetElementState::default();
     let mut returned = 0;
     for (now, is_return, op_index, effect) in events {
         let call = &calls[op_index as usize];

@@ -7,7 +7,7 @@ use crate::sim::{Nodes, ObservedStep};
 /// Checks that all nodes' [values](crate::model::Inspection::level) converge to within a tolerance of each other
 /// and stay there. They must also converge to the mean, unless a [lost message](crate::model::Mass::missed) or a
 /// lost disk may have changed it.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Default)]
 pub(crate) struct ValuesConverge {
     /// The largest difference that counts as converged, in billionths.
     tolerance: i64,
@@ -39,15 +39,8 @@ static MEAN_AT_RISK_DESCRIPTION: PropertySpec = PropertySpec {
 impl ValuesConverge {
     /// Creates the check from the tolerance and the initial mean, both in billionths.
     #[must_use]
-    pub(crate) const fn new(tolerance: i64, initial_mean: i64) -> Self {
-        Self {
-            tolerance,
-            initial_mean,
-            node_values: Vec::new(),
-            node_rounds: Vec::new(),
-            mean_may_have_changed: false,
-            diverged_since: None,
-        }
+    pub(crate) fn new(tolerance: i64, initial_mean: i64) -> Self {
+        Self { tolerance, initial_mean, ..Self::default() }
     }
 
     /// Returns the value farthest from the initial mean, and the node that holds it. Returns `None` if it is within
