@@ -7,6 +7,7 @@ use crate::model::{
     Span, Time, Value, Violation,
 };
 use crate::quorum::{Phase, Rule};
+use std::any::Any;
 
 /// A quorum that a node has gathered in a run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -160,59 +161,35 @@ pub struct ObservedClientEvent<'a> {
 }
 
 /// An observer of a run. It is called after every step of a node, and for every client invocation and response.
-pub trait Observer {
+pub trait Observer: Any {
     /// Examines the nodes after a step. `now` is the state of the step's node, which the caller has already inspected.
     fn observe(&mut self, nodes: &dyn Nodes, now: &Inspection<'_>, step: &ObservedStep<'_>);
-    /// The observer itself, if it allows downcasting.
-    fn as_any(&mut self) -> Option<&mut dyn std::any::Any> {
-        None
-    }
     /// Called at the time `at`, just before a client is answered, so that deadlines that have
     /// passed count as missed.
-    fn pass(&mut self, _nodes: &dyn Nodes, _at: Time) {}
+    fn pass(&mut self, nodes: &dyn Nodes, at: Time);
     /// Handles a client's invocation or response.
-    fn heard(&mut self, _heard: &ObservedClientEvent<'_>) {}
+    fn heard(&mut self, heard: &ObservedClientEvent<'_>);
     /// Returns the cost of any expensive checking so far, measured in simulation events that would take as long.
-    fn effort(&self) -> u64 {
-        0
-    }
+    fn effort(&self) -> u64;
     /// Called at the run's end time, after the last event.
-    fn end(&mut self, _nodes: &dyn Nodes, _at: Time, _event: u32) {}
+    fn end(&mut self, nodes: &dyn Nodes, at: Time, event: u32);
     /// The violations found so far, in the order of time.
     fn violations(&self) -> &[Violation];
     /// Returns the liveness deadlines missed so far, in chronological order.
-    fn stuck(&self) -> &[MissedDeadline] {
-        &[]
-    }
+    fn stuck(&self) -> &[MissedDeadline];
     /// Returns the missed deadlines that are still unmet at the end of the run, each with what is missing then.
     /// Before the end, it returns all missed deadlines.
-    fn overdue(&self) -> &[MissedDeadline] {
-        self.stuck()
-    }
+    fn overdue(&self) -> &[MissedDeadline];
     /// Returns the longest time that the protocol is allowed to take to make progress once conditions stop changing.
-    fn patience(&self) -> Span {
-        Span(0)
-    }
+    fn patience(&self) -> Span;
     /// Moves the selected unmet liveness goals of a finished run to a new observer, with deadlines that start at
     /// the given time. This works only once. Goals that concern clients are never moved.
-    fn take_goals(
-        &self,
-        _is_wanted: &dyn Fn(&PropertySpec) -> bool,
-        _calm: Time,
-    ) -> Option<Box<dyn Observer>> {
-        None
-    }
+    fn take_goals(&self, is_wanted: &dyn Fn(&PropertySpec) -> bool, calm: Time) -> Option<Box<dyn Observer>>;
     /// Returns the periods so far in which a check was inconclusive.
-    fn undecided(&self) -> &[InconclusivePeriod] {
-        &[]
-    }
+    fn undecided(&self) -> &[InconclusivePeriod];
     /// Returns what signed votes prove about the first fork (conflicting decisions), or `None` if there has been no
     /// fork.
-    fn evidence(&self) -> Option<&ForkEvidence> {
-        None
-    }
+    fn evidence(&self) -> Option<&ForkEvidence>;
     /// Returns all checked properties with their current status.
-    fn standings(&self) -> Vec<PropertyResult> {
-        Vec::new()
-    }
+    fn standings(&self) -> Vec<PropertyResult>;
 }

@@ -288,11 +288,8 @@ pub(crate) trait ConsistencyChecker {
     /// Records the outcome of an operation.
     fn returned(&mut self, at: Time, place: u32, outcome: Outcome) -> OnlineVerdict;
 
-    /// Returns a copy of the checker and its state. If this returns `None`, the runs of a parameter sweep cannot
-    /// start from a checkpoint.
-    fn duplicate(&self) -> Option<Box<dyn ConsistencyChecker>> {
-        None
-    }
+    /// Returns a copy of the checker and its state.
+    fn duplicate(&self) -> Box<dyn ConsistencyChecker>;
 
     /// Returns the work that the checker has done so far, measured as the total size of the search states that it
     /// copied.
@@ -341,8 +338,8 @@ impl ConsistencyChecker for ClientHistoryChecker {
         }
     }
 
-    fn duplicate(&self) -> Option<Box<dyn ConsistencyChecker>> {
-        Some(Box::new(self.clone()))
+    fn duplicate(&self) -> Box<dyn ConsistencyChecker> {
+        Box::new(self.clone())
     }
 }
 

@@ -45,12 +45,10 @@ impl Monitor {
             coverage_checks
                 .push(ActiveCheck { result_index: *result_index, property: property.duplicate()? });
         }
-        let linearizability_check = match &other.linearizability_check {
-            Some(ActiveCheck { result_index, property }) => {
-                Some(ActiveCheck { result_index: *result_index, property: property.duplicate()? })
-            }
-            None => None,
-        };
+        let linearizability_check = other.linearizability_check.as_ref().map(|theirs| ActiveCheck {
+            result_index: theirs.result_index,
+            property: theirs.property.duplicate(),
+        });
         let standings = self.results.iter().zip(&other.results);
         let always = other.safety_checks.iter();
         Some(Self {

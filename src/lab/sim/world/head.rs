@@ -68,7 +68,7 @@ impl<'a> LatestRunState<'a> {
 
     /// Returns the observer, or `None` if it is not a `T`.
     pub(crate) fn observer<T: 'static>(&mut self) -> Option<&mut T> {
-        self.recorder.observer.as_mut()?.as_any()?.downcast_mut()
+        (self.recorder.observer.as_deref_mut()? as &mut dyn Any).downcast_mut()
     }
 
     /// Copies everything from `other` except its plan and its observer. Returns `false` and changes nothing if the
