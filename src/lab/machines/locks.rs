@@ -37,7 +37,7 @@ pub struct Locks {
     /// The latest leader timestamp applied from the replicated log, in ms. Leases expire by this clock.
     clock_ms: u32,
     locks: BTreeMap<Key, Lock>,
-    applied_requests: Sessions,
+    pub(super) applied_requests: Sessions,
     /// The requests that were rejected because the lock was taken, or because the client was not its holder.
     rejected_requests: Sessions,
     /// The token granted to each request, so that even a very late retry gets the same response.
@@ -213,17 +213,6 @@ impl Locks {
     #[must_use]
     pub(crate) const fn is_held(&self, lock: &Lock) -> bool {
         lock.holder.is_some() && self.clock_ms < lock.until_ms
-    }
-
-    /// Marks a request as applied without executing it, so that a retry has no effect.
-    pub(crate) fn mark_applied(&mut self, request: RequestId) {
-        self.applied_requests.insert(request);
-    }
-
-    /// The requests that were applied.
-    #[must_use]
-    pub(crate) fn sessions(&self) -> &Sessions {
-        &self.applied_requests
     }
 }
 

@@ -244,9 +244,9 @@ impl Machine {
     pub fn sessions(&self) -> &Sessions {
         match self {
             Self::Kv(kv) | Self::Register(kv) => kv.sessions(),
-            Self::Locks(locks) => locks.sessions(),
-            Self::Tree(tree) => tree.sessions(),
-            Self::Shard(shard) => shard.sessions(),
+            Self::Locks(locks) => &locks.applied_requests,
+            Self::Tree(tree) => &tree.applied_requests,
+            Self::Shard(shard) => &shard.applied_requests,
         }
     }
 
@@ -266,9 +266,9 @@ impl Machine {
     pub fn mark_applied(&mut self, request: RequestId) {
         match self {
             Self::Kv(kv) | Self::Register(kv) => kv.mark_applied(request),
-            Self::Locks(locks) => locks.mark_applied(request),
-            Self::Tree(tree) => tree.mark_applied(request),
-            Self::Shard(shard) => shard.mark_applied(request),
+            Self::Locks(locks) => _ = locks.applied_requests.insert(request),
+            Self::Tree(tree) => _ = tree.applied_requests.insert(request),
+            Self::Shard(shard) => _ = shard.applied_requests.insert(request),
         }
     }
 

@@ -35,7 +35,7 @@ pub enum FileSystemItem {
 pub struct Namespace {
     /// All items except the root, which always exists.
     items: BTreeMap<Path, FileSystemItem>,
-    applied_requests: Sessions,
+    pub(super) applied_requests: Sessions,
     /// The requests that failed because their operation was invalid for the tree.
     failed_requests: Sessions,
 }
@@ -173,17 +173,6 @@ impl Namespace {
     pub fn answer(&self, request: RequestId, op: Op) -> Option<Outcome> {
         let changes = matches!(op, Op::Tree(_)) && self.read(op).is_none();
         (changes && self.applied_requests.contains(request)).then(|| self.previous_outcome(request))
-    }
-
-    /// Marks a request as applied without executing it, so that a retry has no effect.
-    pub(crate) fn mark_applied(&mut self, request: RequestId) {
-        self.applied_requests.insert(request);
-    }
-
-    /// The requests that were applied.
-    #[must_use]
-    pub(crate) fn sessions(&self) -> &Sessions {
-        &self.applied_requests
     }
 }
 
