@@ -13,17 +13,10 @@ pub(super) fn permutations(count: usize) -> Option<Vec<Vec<u8>>> {
         (1..=count).try_fold(1usize, |all, n| all.checked_mul(n).filter(|all| *all <= PERMUTATIONS_MAX))?;
     let mut list: Vec<Vec<u8>> = vec![Vec::new()];
     for _ in 0..count {
-        let longer = |prefix: &Vec<u8>| {
-            let prefix = prefix.clone();
-            (0..count as u8).filter(|next| !prefix.contains(next)).collect::<Vec<u8>>().into_iter().map(
-                move |next| {
-                    let mut longer = prefix.clone();
-                    longer.push(next);
-                    longer
-                },
-            )
-        };
-        list = list.iter().flat_map(longer).collect();
+        for prefix in std::mem::take(&mut list) {
+            let unused = (0..count as u8).filter(|next| !prefix.contains(next));
+            list.extend(unused.map(|next| [prefix.as_slice(), &[next]].concat()));
+        }
     }
     debug_assert_eq!(list.len(), many);
     Some(list)

@@ -69,8 +69,10 @@ pub trait System {
     /// Returns the number of 64-bit words in a packed state, which is at least 1.
     fn width(&self) -> usize;
 
-    /// Lists the initial states.
-    fn initial(&mut self, out: &mut SuccessorBuffer);
+    /// Lists the initial states. By default, there is one, in which all words are 0.
+    fn initial(&mut self, out: &mut SuccessorBuffer) {
+        out.step(0, &vec![0; self.width()]);
+    }
 
     /// Lists the successors of a state, each with its action.
     fn successors(&mut self, state: &[u64], out: &mut SuccessorBuffer);
@@ -130,14 +132,8 @@ pub struct SuccessorBuffer {
 impl SuccessorBuffer {
     /// An empty list for states of `words_per_state` words.
     #[must_use]
-    pub(crate) const fn new(words_per_state: usize) -> Self {
-        Self {
-            words_per_state,
-            packed_states: Vec::new(),
-            actions: Vec::new(),
-            generated_count: 0,
-            out_of_bounds_count: 0,
-        }
+    pub(crate) fn new(words_per_state: usize) -> Self {
+        Self { words_per_state, ..Self::default() }
     }
 
     /// Adds a successor that begins as a copy of `from`. The caller changes it in place.

@@ -149,10 +149,6 @@ impl System for FastPaxos {
         self.layout.word_count()
     }
 
-    fn initial(&mut self, out: &mut SuccessorBuffer) {
-        out.step(0, &vec![0; self.width()]);
-    }
-
     fn successors(&mut self, state: &[u64], out: &mut SuccessorBuffer) {
         for ballot in 1..=self.last_ballot {
             self.phase_1a_messages[ballot - 1].set(out.step((ballot as u64) << 8, state), 1);

@@ -147,10 +147,6 @@ impl System for Paxos {
         self.layout.word_count()
     }
 
-    fn initial(&mut self, out: &mut SuccessorBuffer) {
-        out.step(0, &vec![0; self.width()]);
-    }
-
     fn successors(&mut self, state: &[u64], out: &mut SuccessorBuffer) {
         for ballot in 0..self.ballot_count {
             let b = (ballot as u64) << 8;

@@ -3,7 +3,7 @@
 //! The set of messages only grows. In each instance, an acceptor replies at most once per ballot and phase, and a
 //! ballot proposes one value, so each of these messages can be stored in a single field.
 
-use super::two_phase::{commit_property_bits, state_name};
+use super::two_phase::{ABORTED, COMMITTED, PREPARED, WORKING, commit_property_bits, state_name};
 use super::{
     ACCEPTOR_COUNT, ACCEPTORS, BALLOT_COUNT, CAN_COMMIT, RESOURCE_MANAGER_COUNT, Specification,
     TC_CONSISTENT, format_set, format_tuple, indexed_name,
@@ -28,11 +28,6 @@ pub(super) const MODEL: Specification = Specification {
     symmetry: Some(text!("resource managers and acceptors")),
     build_system: |constants| Box::new(PaxosCommit::new(constants)),
 };
-
-const WORKING: u64 = 0;
-const PREPARED: u64 = 1;
-const COMMITTED: u64 = 2;
-const ABORTED: u64 = 3;
 
 /// The encoding of the value "prepared" in phase 2a and 2b messages, where 0 stands for no message.
 const VALUE_PREPARED: u64 = 1;
@@ -210,10 +205,6 @@ impl PaxosCommit {
 impl System for PaxosCommit {
     fn width(&self) -> usize {
         self.layout.word_count()
-    }
-
-    fn initial(&mut self, out: &mut SuccessorBuffer) {
-        out.step(0, &vec![0; self.width()]);
     }
 
     fn successors(&mut self, state: &[u64], out: &mut SuccessorBuffer) {

@@ -122,10 +122,6 @@ impl System for SingleCopy {
         self.layout.word_count()
     }
 
-    fn initial(&mut self, out: &mut SuccessorBuffer) {
-        out.step(0, &vec![0; self.width()]);
-    }
-
     fn successors(&mut self, state: &[u64], out: &mut SuccessorBuffer) {
         for client in 0..self.client_count {
             let phase = self.client_phases[client].get(state);

@@ -1,6 +1,6 @@
 //! Transaction commit, an abstract specification that all commit protocols implement. It has no messages.
 
-use super::two_phase::{commit_property_bits, state_name};
+use super::two_phase::{ABORTED, COMMITTED, PREPARED, WORKING, commit_property_bits, state_name};
 use super::{CAN_COMMIT, RESOURCE_MANAGER_COUNT, Specification, TC_CONSISTENT, format_tuple, indexed_name};
 use crate::explore::constants::Constants;
 use crate::explore::layout::{BitField, BitLayout};
@@ -18,11 +18,6 @@ pub(super) const MODEL: Specification = Specification {
     symmetry: Some(text!("resource managers")),
     build_system: |constants| Box::new(TCommit::new(constants)),
 };
-
-const WORKING: u64 = 0;
-const PREPARED: u64 = 1;
-const COMMITTED: u64 = 2;
-const ABORTED: u64 = 3;
 
 struct TCommit {
     rm_count: usize,
@@ -42,10 +37,6 @@ impl TCommit {
 impl System for TCommit {
     fn width(&self) -> usize {
         self.layout.word_count()
-    }
-
-    fn initial(&mut self, out: &mut SuccessorBuffer) {
-        out.step(0, &vec![0; self.width()]);
     }
 
     fn successors(&mut self, state: &[u64], out: &mut SuccessorBuffer) {

@@ -25,10 +25,10 @@ pub(super) const MODEL: Specification = Specification {
     build_system: |constants| Box::new(TwoPhase::new(constants)),
 };
 
-const WORKING: u64 = 0;
-const PREPARED: u64 = 1;
-const COMMITTED: u64 = 2;
-const ABORTED: u64 = 3;
+pub(super) const WORKING: u64 = 0;
+pub(super) const PREPARED: u64 = 1;
+pub(super) const COMMITTED: u64 = 2;
+pub(super) const ABORTED: u64 = 3;
 const RM_STATE_NAMES: [&str; 4] = ["working", "prepared", "committed", "aborted"];
 /// The states of the transaction manager.
 const TM_STATE_NAMES: [&str; 3] = ["init", "committed", "aborted"];
@@ -74,10 +74,6 @@ impl TwoPhase {
 impl System for TwoPhase {
     fn width(&self) -> usize {
         self.layout.word_count()
-    }
-
-    fn initial(&mut self, out: &mut SuccessorBuffer) {
-        out.step(0, &vec![0; self.width()]);
     }
 
     fn successors(&mut self, state: &[u64], out: &mut SuccessorBuffer) {

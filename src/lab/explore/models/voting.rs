@@ -99,10 +99,6 @@ impl System for Voting {
         self.layout.word_count()
     }
 
-    fn initial(&mut self, out: &mut SuccessorBuffer) {
-        out.step(0, &vec![0; self.width()]);
-    }
-
     fn successors(&mut self, state: &[u64], out: &mut SuccessorBuffer) {
         for acceptor in 0..self.acceptor_count {
             let max_bal = self.max_bal[acceptor].get(state);
