@@ -1,10 +1,9 @@
 //! Runs one protocol inside another: the effects of the inner node become effects of the outer one.
 
 use crate::model::{
-    Durable, Effect, Effects, Entry, Fact, Index, MessageSpec, Outcome, Protocol, RequestId, RoleSpec,
+    Durable, Effect, Effects, Entry, Fact, Index, NoticeLevel, Outcome, Protocol, RequestId, RuleSpec,
     StepContext,
 };
-use crate::model::{Flaw, NoticeLevel, RuleSpec, Setting, TimerSpec};
 
 /// Converts the messages, timers, writes and rules of an inner protocol `I` to those of an outer protocol `O`.
 pub(crate) struct InnerProtocolAdapter<I: Protocol, O: Protocol> {
@@ -64,23 +63,17 @@ pub(crate) const fn with_code_offset(fact: Fact, by: u8) -> Fact {
     Fact { code: fact.code.saturating_add(by), args: fact.args }
 }
 
-macro_rules! joined {
-    ($name:ident, $word:ty, $doc:literal) => {
-        #[doc = $doc]
-        #[must_use]
-        pub const fn $name<const N: usize>(first: &[$word], second: &[$word]) -> [$word; N] {
-            let mut all = [first[0]; N];
-            let mut place = 0;
-            while place < N {
-                all[place] = if place < first.len() { first[place] } else { second[place - first.len()] };
-                place += 1;
-            }
-            all
-        }
-    };
+/// Concatenates two tables whose lengths add up to `N`.
+#[must_use]
+pub(crate) const fn joined<T: Copy, const N: usize>(first: &[T], second: &[T]) -> [T; N] {
+    let mut all = [first[0]; N];
+    let mut place = 0;
+    while place < N {
+        all[place] = if place < first.len() { first[place] } else { second[place - first.len()] };
+        place += 1;
+    }
+    all
 }
-
-joined!(joined_rules, RuleSpec, "Two tables of rules as one.");
 
 /// Copies an embedded protocol's rule descriptions, lowering their importance from `Notable` to `Step` so that its
 /// events are not highlighted.
@@ -97,9 +90,3 @@ pub(crate) const fn demote_notable_rules<const N: usize>(rules: &[RuleSpec]) -> 
     }
     all
 }
-
-joined!(joined_messages, MessageSpec, "Two tables of messages as one.");
-joined!(joined_timers, TimerSpec, "Two tables of timers as one.");
-joined!(joined_settings, Setting, "Two tables of settings as one.");
-joined!(joined_flaws, Flaw, "Two tables of flaws as one.");
-joined!(joined_roles, RoleSpec, "Two tables of roles as one.");

@@ -7,13 +7,16 @@ macro_rules! with_shipping {
     (promises: $promises:pat $(, $some:pat if $condition:expr)?) => {
         use $crate::failover::shipping as shared;
 
-        pub(super) const RULES: &[$crate::model::RuleSpec] = &$crate::inside::joined_rules::<
+        pub(super) const RULES: &[$crate::model::RuleSpec] = &$crate::inside::joined::<
+            _,
             { shared::Shared::WORDS.len() + Why::WORDS.len() },
         >(shared::Shared::WORDS, Why::WORDS);
-        pub(super) const MESSAGES: &[$crate::model::MessageSpec] = &$crate::inside::joined_messages::<
+        pub(super) const MESSAGES: &[$crate::model::MessageSpec] = &$crate::inside::joined::<
+            _,
             { Message::WORDS.len() + shared::Message::WORDS.len() },
         >(Message::WORDS, shared::Message::WORDS);
-        pub(super) const TIMERS: &[$crate::model::TimerSpec] = &$crate::inside::joined_timers::<
+        pub(super) const TIMERS: &[$crate::model::TimerSpec] = &$crate::inside::joined::<
+            _,
             { Timer::WORDS.len() + shared::Timer::WORDS.len() },
         >(Timer::WORDS, shared::Timer::WORDS);
 

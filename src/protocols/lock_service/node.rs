@@ -121,7 +121,7 @@ impl Protocol for LockService {
             redirects: RedirectTracker::default(),
             disk: own,
         };
-        ctx.because(Why::Start { token: node.highest_token() });
+        ctx.because(Why::Start { token: node.disk.highest_token() });
         if me.index() < config.raft_node_count {
             node.server = Some(Server::boot(raft, ctx));
         }
@@ -171,7 +171,7 @@ impl Protocol for LockService {
         let mut seen = match &self.server {
             Some(server) => server.raft.inspect(),
             None => Inspection {
-                epoch: hold.map_or(self.highest_token(), |hold| hold.token),
+                epoch: hold.map_or(self.disk.highest_token(), |hold| hold.token),
                 ..Inspection::default()
             },
         };
@@ -278,10 +278,5 @@ impl LockService {
             (Lock::Refused(refused), _) => client.critical_section.on_refused(from, &refused, ctx),
         };
         client.perform_lock_actions(disk, ctx, actions);
-    }
-
-    /// Returns the highest fencing token that this storage server has seen for any lock, or 0 if it has seen none.
-    fn highest_token(&self) -> u32 {
-        self.disk.highest.values().copied().max().unwrap_or(0)
     }
 }

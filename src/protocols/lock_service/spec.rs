@@ -1,6 +1,6 @@
 //! Declares the lock service's settings and flaws. Its other tables come from the shared locking code and from Raft.
 
-use crate::inside::{demote_notable_rules, joined_messages, joined_roles, joined_rules, joined_timers};
+use crate::inside::{demote_notable_rules, joined};
 use crate::model::declare::{flaws, number, range, settings, span};
 use crate::model::{
     ArgKind, Citation, EpochSpec, MessageSpec, RoleSpec, RuleSpec, Span, SpanRange, Spec, TimerSpec,
@@ -37,18 +37,19 @@ pub(crate) const SPEC: Spec = Spec {
     ..Spec::named("lock-service", text!("name", "Lock service"))
 };
 
-const RULE_DESCRIPTIONS: &[RuleSpec] = &joined_rules::<{ locking::Why::WORDS.len() + raft::Why::WORDS.len() }>(
+const RULE_DESCRIPTIONS: &[RuleSpec] = &joined::<_, { locking::Why::WORDS.len() + raft::Why::WORDS.len() }>(
     locking::Why::WORDS,
     &demote_notable_rules::<{ raft::Why::WORDS.len() }>(raft::Why::WORDS),
 );
-const MESSAGES: &[MessageSpec] = &joined_messages::<
-    { locking::Message::WORDS.len() + raft::SPEC.messages.len() },
->(locking::Message::WORDS, raft::SPEC.messages);
-const TIMERS: &[TimerSpec] = &joined_timers::<{ locking::Timer::WORDS.len() + raft::SPEC.timers.len() }>(
+const MESSAGES: &[MessageSpec] = &joined::<_, { locking::Message::WORDS.len() + raft::SPEC.messages.len() }>(
+    locking::Message::WORDS,
+    raft::SPEC.messages,
+);
+const TIMERS: &[TimerSpec] = &joined::<_, { locking::Timer::WORDS.len() + raft::SPEC.timers.len() }>(
     locking::Timer::WORDS,
     raft::SPEC.timers,
 );
-const ROLES: &[RoleSpec] = &joined_roles::<{ locking::Role::WORDS.len() + raft::SPEC.roles.len() }>(
+const ROLES: &[RoleSpec] = &joined::<_, { locking::Role::WORDS.len() + raft::SPEC.roles.len() }>(
     locking::Role::WORDS,
     raft::SPEC.roles,
 );

@@ -172,6 +172,11 @@ impl Disk {
         self.access.map_or(0, |access| access.count)
     }
 
+    /// Returns the highest fencing token that the storage server has seen for any lock, or 0 if it has seen none.
+    pub(crate) fn highest_token(&self) -> u32 {
+        self.highest.values().copied().max().unwrap_or(0)
+    }
+
     fn record_access(&mut self, access: ResourceAccess) {
         let highest = self.highest.entry(access.key).or_default();
         *highest = access.token.max(*highest);

@@ -146,7 +146,7 @@ impl Protocol for MajorityLock {
             is_lock_server,
             redirects: RedirectTracker::default(),
         };
-        ctx.because(Why::Start { token: node.highest_token() });
+        ctx.because(Why::Start { token: node.disk.own.highest_token() });
         node
     }
 
@@ -205,7 +205,7 @@ impl Protocol for MajorityLock {
         let granted = self.disk.grants.values().map(|grant| grant.token).max();
         Inspection {
             role,
-            epoch: token.or(granted.filter(|_| self.is_lock_server)).unwrap_or(self.highest_token()),
+            epoch: token.or(granted.filter(|_| self.is_lock_server)).unwrap_or(self.disk.own.highest_token()),
             lease: self.critical_section.lease(),
             waits: self.critical_section.awaited_lock(),
             access: self.disk.own.access,
@@ -352,17 +352,13 @@ impl MajorityLock {
         write(&mut self.disk.own, LockDiskWrite::Seq(token), ctx);
         ctx.because(Why::Ask { seq: token });
         self.attempt = Some(AcquireAttempt { key, token, started_at: ctx.now, tally: Tally::new(ACQUIRE) });
-        for server in ctx.config.locking.crew.servers.iter() {
-            ctx.send(server, Acquire { key, seq: token, token: 0 });
-        }
+        ctx.broadcast(ctx.config.locking.crew.servers, Acquire { key, seq: token, token: 0 });
         ctx.set_timer(Timer::Retry, ctx.config.locking.retry);
     }
 
     /// Releases a lock at all servers, because even a server whose reply has not arrived may have granted it.
     fn broadcast_release(&self, ctx: &mut StepContext<'_>, key: Key, token: u32) {
-        for server in ctx.config.locking.crew.servers.iter() {
-            ctx.send(server, Release { key, seq: token, token });
-        }
+        ctx.broadcast(ctx.config.locking.crew.servers, Release { key, seq: token, token });
     }
 
     fn on_granted(&mut self, ctx: &mut StepContext<'_>, from: NodeId, token: u32) -> LockActions {
@@ -430,11 +426,6 @@ impl MajorityLock {
             self.broadcast_release(ctx, key, token);
         }
         LockActions { back: None, ask: self.critical_section.awaited_lock() }
-    }
-
-    /// Returns the highest token that the storage server has seen.
-    fn highest_token(&self) -> u32 {
-        self.disk.own.highest.values().copied().max().unwrap_or(0)
     }
 }
 

@@ -2,7 +2,7 @@
 //! locking code.
 
 use super::Why;
-use crate::inside::{joined_roles, joined_rules};
+use crate::inside::joined;
 use crate::locking;
 use crate::model::declare::{flaws, phases, roles, settings, span};
 use crate::model::{
@@ -44,8 +44,8 @@ pub(crate) const SPEC: Spec = Spec {
 };
 
 const RULE_DESCRIPTIONS: &[RuleSpec] =
-    &joined_rules::<{ locking::Why::WORDS.len() + Why::WORDS.len() }>(locking::Why::WORDS, Why::WORDS);
-const ROLES: &[RoleSpec] = &joined_roles::<{ locking::Role::WORDS.len() + Granting::WORDS.len() }>(
+    &joined::<_, { locking::Why::WORDS.len() + Why::WORDS.len() }>(locking::Why::WORDS, Why::WORDS);
+const ROLES: &[RoleSpec] = &joined::<_, { locking::Role::WORDS.len() + Granting::WORDS.len() }>(
     locking::Role::WORDS,
     Granting::WORDS,
 );

@@ -1,7 +1,7 @@
 //! The static description of the protocol: its roles, timers and settings, with their display names.
 
 use super::{Message, Why};
-use crate::inside::{demote_notable_rules, joined_messages, joined_roles, joined_rules, joined_timers};
+use crate::inside::{demote_notable_rules, joined};
 use crate::machines::SHARDS_MAX;
 use crate::model::declare::{flaws, number, range, roles, settings, span, timers};
 use crate::model::{Citation, MessageSpec, RoleSpec, RuleSpec, Span, SpanRange, Spec, TimerSpec};
@@ -47,18 +47,16 @@ pub(crate) const SPEC: Spec = Spec {
     ..Spec::named("replicated-commit", text!("name", "2PC over Raft groups"))
 };
 
-const PROTOCOL_RULE_SPECS: &[RuleSpec] = &joined_rules::<{ Why::WORDS.len() + raft::Why::WORDS.len() }>(
+const PROTOCOL_RULE_SPECS: &[RuleSpec] = &joined::<_, { Why::WORDS.len() + raft::Why::WORDS.len() }>(
     Why::WORDS,
     &demote_notable_rules::<{ raft::Why::WORDS.len() }>(raft::Why::WORDS),
 );
-const MESSAGES: &[MessageSpec] = &joined_messages::<{ Message::WORDS.len() + raft::SPEC.messages.len() }>(
-    Message::WORDS,
-    raft::SPEC.messages,
-);
+const MESSAGES: &[MessageSpec] =
+    &joined::<_, { Message::WORDS.len() + raft::SPEC.messages.len() }>(Message::WORDS, raft::SPEC.messages);
 const TIMERS: &[TimerSpec] =
-    &joined_timers::<{ Timer::WORDS.len() + raft::SPEC.timers.len() }>(Timer::WORDS, raft::SPEC.timers);
+    &joined::<_, { Timer::WORDS.len() + raft::SPEC.timers.len() }>(Timer::WORDS, raft::SPEC.timers);
 const ROLES: &[RoleSpec] =
-    &joined_roles::<{ raft::SPEC.roles.len() + Leading::WORDS.len() }>(raft::SPEC.roles, Leading::WORDS);
+    &joined::<_, { raft::SPEC.roles.len() + Leading::WORDS.len() }>(raft::SPEC.roles, Leading::WORDS);
 
 roles! {
     /// The additional roles of a leader. The roles of Raft come first.

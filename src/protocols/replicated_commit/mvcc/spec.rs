@@ -1,8 +1,6 @@
 //! The settings, flaws, messages, timer and rules that MVCC adds. Their codes follow the codes of two-phase commit.
 
-use crate::inside::{
-    joined_flaws, joined_messages, joined_rules, joined_settings, joined_timers, with_code_offset,
-};
+use crate::inside::{joined, with_code_offset};
 use crate::model::declare::{flaws, messages, number, reasons, settings, switch, variants};
 use crate::model::mvcc::CommittedVersion;
 use crate::model::picture::MessageLabelTemplate;
@@ -13,14 +11,14 @@ use crate::model::{
 use crate::replicated_commit::{self as base, SPEC as BASE};
 
 pub(super) const SPEC: Spec = Spec {
-    messages: &joined_messages::<{ BASE.messages.len() + Read::WORDS.len() }>(BASE.messages, Read::WORDS),
-    rules: &joined_rules::<{ BASE.rules.len() + Why::WORDS.len() }>(BASE.rules, Why::WORDS),
-    timers: &joined_timers::<{ BASE.timers.len() + 1 }>(BASE.timers, &[COMMIT_WAIT_TIMER]),
-    settings: &joined_settings::<{ BASE.settings.len() + MvccSettings::SETTINGS.len() }>(
+    messages: &joined::<_, { BASE.messages.len() + Read::WORDS.len() }>(BASE.messages, Read::WORDS),
+    rules: &joined::<_, { BASE.rules.len() + Why::WORDS.len() }>(BASE.rules, Why::WORDS),
+    timers: &joined::<_, { BASE.timers.len() + 1 }>(BASE.timers, &[COMMIT_WAIT_TIMER]),
+    settings: &joined::<_, { BASE.settings.len() + MvccSettings::SETTINGS.len() }>(
         BASE.settings,
         MvccSettings::SETTINGS,
     ),
-    flaws: &joined_flaws::<{ BASE.flaws.len() + Flaws::FLAWS.len() }>(BASE.flaws, Flaws::FLAWS),
+    flaws: &joined::<_, { BASE.flaws.len() + Flaws::FLAWS.len() }>(BASE.flaws, Flaws::FLAWS),
     ..BASE
 };
 
