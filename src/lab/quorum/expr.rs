@@ -1,6 +1,6 @@
 //! General quorum rules in the notation of quoracle: `a*b + c*d`, `choose(2, a, b, c)`.
 
-use super::spec::SpecError;
+use super::spec::{SpecError, spec_error};
 use crate::model::{Expr, NODES_MAX, NodeId};
 use std::fmt;
 
@@ -82,10 +82,6 @@ pub(super) fn parse_system(
     Ok(([reads, writes], parser.node_names))
 }
 
-fn spec_error(path: &str, expected: String, found: String) -> SpecError {
-    SpecError { path: path.into(), expected, found }
-}
-
 /// A word or symbol, with the 1-based position of its first character.
 struct Token {
     text: String,
@@ -108,7 +104,7 @@ fn tokenize(text: &str, path: &str) -> Result<Vec<Token>, SpecError> {
             _ if letter.is_whitespace() => {}
             _ => {
                 let found = format!("`{letter}` at character {at}");
-                return Err(spec_error(path, "names and the symbols + * ( ) , =".into(), found));
+                return Err(spec_error(path, "names and the symbols + * ( ) , =", found));
             }
         }
         is_inside_word = is_word_char(letter);
@@ -132,7 +128,7 @@ impl<'a> Parser<'a> {
         if length > EXPR_CHARS_MAX {
             return Err(spec_error(
                 json_path,
-                format!("at most {EXPR_CHARS_MAX} characters"),
+                &format!("at most {EXPR_CHARS_MAX} characters"),
                 length.to_string(),
             ));
         }
@@ -156,7 +152,7 @@ impl<'a> Parser<'a> {
             let shown: String = token.text.chars().take(40).collect();
             format!("`{shown}` at character {}", token.position)
         });
-        spec_error(self.json_path, what.into(), found)
+        spec_error(self.json_path, what, found)
     }
 
     fn try_consume(&mut self, sign: &str) -> bool {
