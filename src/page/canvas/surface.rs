@@ -107,34 +107,3 @@ impl Drop for SizeObserver {
         self.observer.disconnect();
     }
 }
-
-/// An event listener that may prevent the browser's default action. It is removed when dropped.
-pub(crate) struct NonPassiveListener {
-    element: Element,
-    event_name: &'static str,
-    closure: Closure<dyn FnMut(web_sys::Event)>,
-}
-
-impl NonPassiveListener {
-    pub(crate) fn new(
-        element: &Element,
-        event_name: &'static str,
-        handler: impl FnMut(web_sys::Event) + 'static,
-    ) -> Self {
-        let closure = Closure::new(handler);
-        let options = web_sys::AddEventListenerOptions::new();
-        options.set_passive(false);
-        let function = closure.as_ref().unchecked_ref();
-        let _ = element
-            .add_event_listener_with_callback_and_add_event_listener_options(event_name, function, &options);
-        Self { element: element.clone(), event_name, closure }
-    }
-}
-
-impl Drop for NonPassiveListener {
-    fn drop(&mut self) {
-        let _ = self
-            .element
-            .remove_event_listener_with_callback(self.event_name, self.closure.as_ref().unchecked_ref());
-    }
-}

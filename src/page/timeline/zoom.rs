@@ -1,7 +1,7 @@
 //! The gestures that zoom and pan the timeline in the Details view: the wheel, and two fingers.
 
 use super::TimeAxis;
-use crate::canvas::surface::NonPassiveListener;
+use crate::platform::dom::Listener;
 use wasm_bindgen::JsCast as _;
 use yew::prelude::*;
 
@@ -49,7 +49,7 @@ pub(super) fn use_wheel_zoom_and_pan(axis: &TimeAxis) {
     use_effect_with((lanes, duration_us.to_bits()), move |_| {
         let listener = node.cast::<web_sys::Element>().map(|element| {
             let seen = element.clone();
-            NonPassiveListener::new(&element, "wheel", move |event: web_sys::Event| {
+            Listener::new(&element, "wheel", move |event: web_sys::Event| {
                 let Some(event) = event.dyn_ref::<web_sys::WheelEvent>() else { return };
                 let unit = if event.delta_mode() == web_sys::WheelEvent::DOM_DELTA_LINE {
                     WHEEL_LINE_HEIGHT_PX

@@ -10,7 +10,7 @@ mod viewport;
 use super::svg_elements::{InteractiveShapes, UserAction};
 use super::{OpenMenu, SelectedRoundVoters, SequenceViewHeight};
 use crate::canvas::shapes::{render_keyed, render_memoised};
-use crate::canvas::surface::{NonPassiveListener, SizeObserver};
+use crate::canvas::surface::SizeObserver;
 use crate::canvas::words;
 use crate::controls::icons::{Icon, icon};
 use crate::host::{ByAddress, ContextMenuAnchor, Host, SequenceProps};
@@ -273,7 +273,7 @@ fn use_painting_and_scrolling(hands: &SequenceHandlers) {
             .and_then(|svg| SizeObserver::new(&svg, move || viewport.borrow_mut().apply_scroll_position()));
         let on_wheel =
             move |event: Event| event.dyn_ref().into_iter().for_each(|event| hands.on_wheel(event));
-        let wheel = scroller.map(|scroller| NonPassiveListener::new(&scroller, "wheel", on_wheel));
+        let wheel = scroller.map(|scroller| dom::Listener::new(&scroller, "wheel", on_wheel));
         move || {
             drop((painter, growth, wheel));
             host.shared_state::<SelectedRoundVoters>().0.take();
