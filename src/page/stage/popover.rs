@@ -143,12 +143,11 @@ fn menu_content(
             .unwrap_or_default()
     };
     let mut choices = MenuBuilder::new(session, lab, lang);
-    let (title, sub, explanation, node) = match place.target {
+    let (title, subtitle, topic) = match place.target {
         TapTarget::Node(id) => {
             let node = frame.nodes.get(id.index())?;
             choices.add_node_actions(node, &place.partition_groups);
-            let sub = node_subtitle(lab, node, lang);
-            (host.node_name(id), sub, explanation(ExplanationTopic::Node(id)), Some(id))
+            (host.node_name(id), node_subtitle(lab, node, lang), Some(ExplanationTopic::Node(id)))
         }
         TapTarget::Message(message) => {
             let details = MessageDetails::find(lab.run(), lab.layout(), message, lang)?;
@@ -157,49 +156,28 @@ fn menu_content(
                 None if details.is_lost => {}
                 None => choices.add_past_message_actions(message, details.sent),
             }
-            (
-                names::message_type_name(spec, &details.fact).to_owned(),
-                details.delivery_description,
-                explanation(ExplanationTopic::Message(message)),
-                None,
-            )
+            let name = names::message_type_name(spec, &details.fact).to_owned();
+            (name, details.delivery_description, Some(ExplanationTopic::Message(message)))
         }
         TapTarget::Reply(event) => {
             let record = lab.run().trace().event(event).first()?;
             let (node, at) = (host.node_name(record.node), crate::words::format_time(record.at()));
-            (
-                localize(words::ANSWER_OF, lang, &[("node", &node), ("at", &at)]),
-                String::new(),
-                String::new(),
-                None,
-            )
+            (localize(words::ANSWER_OF, lang, &[("node", &node), ("at", &at)]), String::new(), None)
         }
         TapTarget::Link(one, other) => {
-            choices.add_link_actions(
-                (NodeSet::only(one), &host.node_name(one)),
-                (NodeSet::only(other), &host.node_name(other)),
-            );
-            (
-                format!("{} ↔ {}", host.node_name(one), host.node_name(other)),
-                String::new(),
-                String::new(),
-                None,
-            )
+            let (one_name, other_name) = (host.node_name(one), host.node_name(other));
+            choices.add_link_actions((NodeSet::only(one), &one_name), (NodeSet::only(other), &other_name));
+            (format!("{one_name} ↔ {other_name}"), String::new(), None)
         }
         TapTarget::Site(site) => {
             let site = lab.scenario().sites.get(site)?;
             choices.add_site_actions(site.nodes, &place.partition_groups);
-            (
-                site.name.clone(),
-                host.mark_author_text(&host.format_node_list(site.nodes, lang)),
-                String::new(),
-                None,
-            )
+            (site.name.clone(), host.mark_author_text(&host.format_node_list(site.nodes, lang)), None)
         }
         TapTarget::Trunk(one, other) => {
             let (one, other) = (lab.scenario().sites.get(one)?, lab.scenario().sites.get(other)?);
             choices.add_link_actions((one.nodes, &one.name), (other.nodes, &other.name));
-            (format!("{} ↔ {}", one.name, other.name), String::new(), String::new(), None)
+            (format!("{} ↔ {}", one.name, other.name), String::new(), None)
         }
         TapTarget::Client(client) => {
             let plan = lab.scenario().clients.get(usize::from(client.0));
@@ -208,17 +186,9 @@ fn menu_content(
             let likely = || frame.nodes.iter().rev().max_by_key(fitness).map(|node| node.id);
             let node = plan.and_then(|plan| plan.target).or_else(likely)?;
             choices.add_client_actions(node, plan.map(|plan| plan.key).unwrap_or_default());
-            let through = localize(words::THROUGH, lang, &[("node", &node.to_string())]);
-            (
-                lab.layout()
-                    .names(lang)
-                    .client_name(client)
-                    .unwrap_or(words::CLIENT_NAME.get(lang))
-                    .to_owned(),
-                through,
-                String::new(),
-                None,
-            )
+            let names = lab.layout().names(lang);
+            let name = names.client_name(client).unwrap_or(words::CLIENT_NAME.get(lang)).to_owned();
+            (name, localize(words::THROUGH, lang, &[("node", &node.to_string())]), None)
         }
         TapTarget::Wall
         | TapTarget::Votes(..)
@@ -226,7 +196,9 @@ fn menu_content(
         | TapTarget::Round(_)
         | TapTarget::GroupCheckbox(..) => return None,
     };
-    Some(MenuContent { title, subtitle: sub, explanation, actions: choices.actions, node })
+    let explanation = topic.map(explanation).unwrap_or_default();
+    let node = if let TapTarget::Node(node) = place.target { Some(node) } else { None };
+    Some(MenuContent { title, subtitle, explanation, actions: choices.actions, node })
 }
 
 /// Returns the subtitle of a node's menu: its role and, where they apply, its epoch and disk status.
