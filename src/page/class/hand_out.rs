@@ -44,10 +44,6 @@ pub(super) fn HandOutDialogBody(props: &ClassDialogProps) -> Html {
     );
     let is_exercise = assigned_exercise(&link_and_handout.1).is_some();
     let findings = use_story_validation(host);
-    let on_switch = {
-        let varies = varies.setter();
-        Callback::from(move |on| varies.set(on))
-    };
     let as_page = {
         let (host, link_and_handout) = (host.clone(), Rc::clone(&link_and_handout));
         Callback::from(move |_: MouseEvent| {
@@ -88,7 +84,7 @@ pub(super) fn HandOutDialogBody(props: &ClassDialogProps) -> Html {
                 <Toggle label={words::ALL_LEVELS.get(lang)} on={is_path} on_switch={move |on| wants_all_levels.set(on)} />
             }
             if !is_exercise && !is_path {
-                <Toggle label={words::VARIES.get(lang)} help={words::VARIES_HELP.get(lang)} on={*varies} {on_switch} />
+                <Toggle label={words::VARIES.get(lang)} help={words::VARIES_HELP.get(lang)} on={*varies} on_switch={varies.setter()} />
             }
             <CopyBox label={words::THEIR_LINK} text={format!("{}{}", dom::base_url(), link_and_handout.0)} {lang} lines=2 />
             if dom::has_standalone_page() {

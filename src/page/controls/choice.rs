@@ -1,7 +1,5 @@
 //! Selection controls: a drop-down list, a segmented control and a toggle switch.
 
-use super::input_value;
-use wasm_bindgen::JsCast;
 use yew::prelude::*;
 
 #[derive(Clone, PartialEq, Properties)]
@@ -35,8 +33,7 @@ pub(crate) fn Picker(props: &PickerProps) -> Html {
     let onchange = {
         let on_pick = props.on_pick.clone();
         Callback::from(move |event: Event| {
-            let select =
-                event.target().and_then(|target| target.dyn_into::<web_sys::HtmlSelectElement>().ok());
+            let select = event.target_dyn_into::<web_sys::HtmlSelectElement>();
             if let Some(place) = select.and_then(|select| usize::try_from(select.selected_index()).ok()) {
                 on_pick.emit(place);
             }
@@ -67,14 +64,13 @@ pub(crate) struct SegmentedControlProps {
 #[component]
 pub(crate) fn SegmentedControl(props: &SegmentedControlProps) -> Html {
     let segment = |(place, name): (usize, &AttrValue)| {
-        let on_pick = props.on_pick.clone();
         let pressed = Some(place) == props.chosen;
         html! {
             <button
                 key={place}
                 type="button"
                 aria-pressed={pressed.to_string()}
-                onclick={Callback::from(move |_: MouseEvent| on_pick.emit(place))}
+                onclick={props.on_pick.reform(move |_: MouseEvent| place)}
             >{ name.clone() }</button>
         }
     };
@@ -102,14 +98,9 @@ pub(crate) struct ToggleProps {
 /// A switch with a label.
 #[component]
 pub(crate) fn Toggle(props: &ToggleProps) -> Html {
-    let onchange = {
-        let (on_switch, on) = (props.on_switch.clone(), props.on);
-        Callback::from(move |event: Event| {
-            // The browser has already toggled the input; it is reset to the session's state.
-            let _ = input_value(&event);
-            on_switch.emit(!on);
-        })
-    };
+    // The browser has already toggled the input; it is reset to the session's state.
+    let on = props.on;
+    let onchange = props.on_switch.reform(move |_: Event| !on);
     let help = (!props.help.is_empty()).then(|| html! { <small>{ props.help.clone() }</small> });
     html! {
         <label class={classes!("toggle", props.wrong.then_some("wrong"))}>

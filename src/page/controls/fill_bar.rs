@@ -1,6 +1,6 @@
 //! An element that is partly filled, like a progress bar.
 
-use crate::platform::dom;
+use crate::platform::dom::use_css_property;
 use yew::prelude::*;
 
 #[derive(Clone, PartialEq, Properties)]
@@ -15,10 +15,6 @@ pub(crate) struct FillBarProps {
 /// strict content security policy forbids `style` attributes.
 #[component]
 pub(crate) fn FillBar(props: &FillBarProps) -> Html {
-    let node = use_node_ref();
-    let filled = node.clone();
-    use_effect_with(format!("{:.1}%", props.share * 100.0), move |fill| {
-        dom::set_css_property(&filled, "--fill", fill)
-    });
+    let node = use_css_property("--fill", format!("{:.1}%", props.share * 100.0));
     html! { <span ref={node} class={props.class}>{ props.children.clone() }</span> }
 }

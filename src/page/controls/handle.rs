@@ -7,7 +7,6 @@ use crate::words;
 use quorate::scenario::Parameter;
 use quorate::session::{Playback, Selection};
 use std::ops::RangeInclusive;
-use wasm_bindgen::JsCast as _;
 use yew::prelude::*;
 
 /// The amount by which an arrow key changes a time, in µs.
@@ -50,7 +49,7 @@ impl<T> Drag<T> {
 /// Keeps sending pointer events to the pressed element after the pointer leaves it.
 pub(crate) fn capture_pointer(event: &PointerEvent) {
     // Yew handles events at the root of the page, so `current_target` is not the pressed element.
-    if let Some(pressed) = event.target().and_then(|target| target.dyn_into::<web_sys::Element>().ok()) {
+    if let Some(pressed) = event.target_dyn_into::<web_sys::Element>() {
         let _ = pressed.set_pointer_capture(event.pointer_id());
     }
 }

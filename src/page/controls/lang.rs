@@ -14,8 +14,7 @@ pub(crate) struct LangButtonProps {
 pub(crate) fn LangButton(props: &LangButtonProps) -> Html {
     let next = props.lang.next();
     let (short, label) = next.label();
-    let on_lang = props.on_lang.clone();
-    let click = Callback::from(move |_: MouseEvent| on_lang.emit(next));
+    let click = props.on_lang.reform(move |_: MouseEvent| next);
     html! {
         <button class="btn lang" type="button" lang={next.tag()} aria-label={label} title={label} onclick={click}>
             { short }

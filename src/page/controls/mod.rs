@@ -43,7 +43,7 @@ pub(crate) use virtual_list::{ScrollAxis, use_virtual_list};
 use crate::host::Host;
 use crate::platform::dom;
 use std::cell::Cell;
-use yew::{Html, html};
+use yew::{Html, TargetCast as _, html};
 
 /// Changes closer together than this, in ms, belong to the same gesture.
 const GESTURE_GAP_MS: f64 = 800.0;
@@ -98,10 +98,7 @@ impl GestureIdTracker {
 
 /// Returns the value of the input element that an event targets.
 pub(crate) fn input_value(event: &web_sys::Event) -> String {
-    use wasm_bindgen::JsCast;
-    let target = event.target();
-    let input = target.as_ref().and_then(|target| target.dyn_ref::<web_sys::HtmlInputElement>());
-    input.map(web_sys::HtmlInputElement::value).unwrap_or_default()
+    event.target_dyn_into::<web_sys::HtmlInputElement>().map(|input| input.value()).unwrap_or_default()
 }
 
 /// Returns `Some(true)` for an arrow key that increases a value, `Some(false)` for one that decreases it, and

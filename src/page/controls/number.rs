@@ -24,8 +24,6 @@ pub(crate) struct NumberBoxProps {
     pub(crate) on_change: Callback<Option<f64>>,
     #[prop_or_default]
     pub(crate) class: Classes,
-    #[prop_or_default]
-    pub(crate) disabled: bool,
 }
 
 #[component]
@@ -84,7 +82,6 @@ pub(crate) fn NumberBox(props: &NumberBoxProps) -> Html {
             value={shown}
             placeholder={props.placeholder.clone()}
             aria-label={props.label.clone()}
-            disabled={props.disabled}
             {oninput}
             {onchange}
             {onblur}

@@ -2,7 +2,7 @@
 
 use super::{GestureIdTracker, KEY_REPEAT_WINDOW_MS, SliderScale, arrow_key_increases, input_value};
 use crate::host::Host;
-use crate::platform::dom;
+use crate::platform::dom::{self, use_css_property};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
@@ -22,21 +22,13 @@ pub(crate) struct SliderProps {
     pub(crate) text: AttrValue,
     /// Called with the new value, and the gesture ID that groups a drag into one undo step.
     pub(crate) on_change: Callback<(u64, u32)>,
-    #[prop_or_default]
-    pub(crate) disabled: bool,
 }
 
 #[component]
 pub(crate) fn Slider(props: &SliderProps) -> Html {
-    let node = use_node_ref();
     let gestures = use_memo((), |()| GestureIdTracker::new(&props.host));
     let filled = (props.scale.filled_fraction(props.value) * 1e4).round() as u32;
-    {
-        let node = node.clone();
-        use_effect_with(filled, move |filled| {
-            dom::set_css_property(&node, "--fill", &format!("{}%", f64::from(*filled) / 100.0));
-        });
-    }
+    let node = use_css_property("--fill", format!("{}%", f64::from(filled) / 100.0));
     // The result and time of the last key press, because keys can repeat faster than the panel renders.
     let typed = use_mut_ref(|| (0, f64::MIN));
     let (least, most) = props.scale.position_bounds();
@@ -115,7 +107,6 @@ pub(crate) fn Slider(props: &SliderProps) -> Html {
             value={position}
             aria-label={props.label.clone()}
             aria-valuetext={props.text.clone()}
-            disabled={props.disabled}
             {oninput}
             {onkeydown}
             {onpointerdown}

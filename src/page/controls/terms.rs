@@ -3,8 +3,7 @@
 use crate::platform::dom::{self, Listener};
 use quorate::model::Lang;
 use quorate::view;
-use wasm_bindgen::JsCast as _;
-use web_sys::{Element, Event, HtmlElement};
+use web_sys::{Event, HtmlElement};
 use yew::prelude::*;
 
 /// Renders text with a tooltip for each technical term. Custom node names must already have been applied.
@@ -40,9 +39,7 @@ pub(crate) fn TermTooltip() -> Html {
 
 fn update_tooltip(tooltip: &NodeRef, event: &Event) {
     let Some(shown) = tooltip.cast::<HtmlElement>() else { return };
-    let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
-    let term = target.and_then(|target| target.closest("dfn").ok().flatten());
-    let Some(term) = term.filter(|_| event.type_() != "keydown") else {
+    let Some(term) = dom::closest_to_target(event, "dfn").filter(|_| event.type_() != "keydown") else {
         let _ = shown.hide_popover();
         return;
     };

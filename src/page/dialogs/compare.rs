@@ -1,14 +1,14 @@
 //! Runs one scenario with several protocols, and fills in a comparison table as the results arrive.
 
 use super::search::{
-    SearchProps, cancel_button, error_message, format_count, open_revision, render_icon_button,
-    render_own_results, render_result_buttons, render_search_title, screen_reader_status, use_form_state,
+    SearchProps, cancel_button, open_revision, render_icon_button, render_own_results, render_result_buttons,
+    render_search_title, screen_reader_status, use_form_state,
 };
 use crate::controls::Toggle;
 use crate::controls::icons::Icon;
 use crate::controls::progress::render_progress_bar;
 use crate::host::searches::{BackgroundSearch, SearchKind, SearchStatus, use_searches};
-use crate::words::{self, compare as texts, localize};
+use crate::words::{self, compare as texts, format_count, localize};
 use quorate::catalogue::{self, Entry, PROTOCOLS, Problem};
 use quorate::compare::{Downtime, RunMetrics};
 use quorate::model::{Lang, PropertySpec, Text};
@@ -81,7 +81,7 @@ pub(crate) fn CompareTab(props: &SearchProps) -> Html {
                 // The button stays the same element, so that it keeps the focus when its meaning changes.
                 { if is_running { cancel_button(props, SearchKind::CompareProtocols) } else { render_icon_button(lang, name, Icon::Play, search.is_none(), start) } }
             </div>
-            <div>{ search.map(|search| render_own_results(props, &search, render_status(props, &search))) }</div>
+            <div>{ search.map(|search| render_own_results(props, &search, render_status)) }</div>
         </div>
     }
 }
@@ -104,9 +104,6 @@ fn comparable_protocol_flags(scenario: &Scenario) -> Vec<bool> {
 
 fn render_status(props: &SearchProps, search: &BackgroundSearch) -> Html {
     let lang = props.panel.lang;
-    if let Some(why) = error_message(search, lang) {
-        return html! { <p class="trouble" role="alert">{ why }</p> };
-    }
     let Some(TaskReport::Compare(report)) = search.report.as_deref() else { return html! { <div /> } };
     let is_running = search.status == SearchStatus::Running;
     let done = report.rows.iter().filter(|(_, figures)| figures.is_some()).count();

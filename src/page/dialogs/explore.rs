@@ -1,9 +1,9 @@
 //! The model checker's tab in the search dialog, with its form, progress and result.
 
 use super::search::{
-    SearchProps, SearchStat, cancel_button, elapsed_time_stat, error_message, format_count, format_rate,
-    open_revision, render_icon_button, render_own_results, render_search_title, render_stats,
-    screen_reader_status, use_form_state,
+    SearchProps, SearchStat, cancel_button, elapsed_time_stat, format_rate, open_revision,
+    render_icon_button, render_own_results, render_search_title, render_stats, screen_reader_status,
+    use_form_state,
 };
 use super::steps::CounterexampleSteps;
 use crate::controls::icons::{Icon, icon};
@@ -11,7 +11,7 @@ use crate::controls::progress::render_progress_bar;
 use crate::controls::{NumberBox, Picker, SegmentedControl, Toggle, input_value};
 use crate::host::Host;
 use crate::host::searches::{BackgroundSearch, SearchKind, SearchStatus, use_searches};
-use crate::words::{self, localize, search as texts};
+use crate::words::{self, format_count, localize, search as texts};
 use quorate::explore::{ACCEPTORS, MODELS, Specification};
 use quorate::model::{Lang, Text};
 use quorate::scenario::{LocalizedText, from_json, to_json};
@@ -165,7 +165,7 @@ pub(crate) fn ExploreTab(props: &SearchProps) -> Html {
                     { if is_running { cancel_button(props, SearchKind::ExploreStates) } else { render_icon_button(lang, texts::FIND_START, Icon::Search, true, start) } }
                 </div>
             </div>
-            <div>{ search.map(|search| render_own_results(props, &search, render_status(props, &search))) }</div>
+            <div>{ search.map(|search| render_own_results(props, &search, render_status)) }</div>
         </div>
     }
 }
@@ -236,10 +236,8 @@ fn render_fields(form: &ExploreForm, change: &Callback<ExploreFormEdit>, lang: L
         }
     };
     let text = |place: usize, label: String, example: &'static str| {
-        let change = change.clone();
-        let oninput = Callback::from(move |event: InputEvent| {
-            change.emit(ExploreFormEdit::SetQuorumInput(place, input_value(&event)))
-        });
+        let oninput = change
+            .reform(move |event: InputEvent| ExploreFormEdit::SetQuorumInput(place, input_value(&event)));
         html! {
             <label key={place}>
                 <span>{ label }</span>
@@ -267,9 +265,6 @@ fn render_fields(form: &ExploreForm, change: &Callback<ExploreFormEdit>, lang: L
 /// Renders the progress or the result of the search.
 fn render_status(props: &SearchProps, search: &BackgroundSearch) -> Html {
     let lang = props.panel.lang;
-    if let Some(why) = error_message(search, lang) {
-        return html! { <p class="trouble" role="alert">{ why }</p> };
-    }
     let is_running = search.status == SearchStatus::Running;
     let Some(TaskReport::Explore(report)) = search.report.as_deref() else {
         let words = if is_running { texts::STARTING } else { texts::CANCELLED };

@@ -2,9 +2,9 @@
 //! first one that violates a property.
 
 use super::search::{
-    CopyButton, SearchProps, SearchStat, cancel_button, elapsed_time_stat, error_message, format_count,
-    format_rate, open_revision, render_icon_button, render_own_results, render_search_title,
-    render_skipped_checks, render_stats, screen_reader_status, use_form_state,
+    CopyButton, SearchProps, SearchStat, cancel_button, elapsed_time_stat, format_rate, open_revision,
+    render_icon_button, render_own_results, render_search_title, render_skipped_checks, render_stats,
+    screen_reader_status, use_form_state,
 };
 use crate::controls::SegmentedControl;
 use crate::controls::icons::{Icon, icon};
@@ -12,7 +12,7 @@ use crate::controls::progress::render_progress_bar;
 use crate::host::Host;
 use crate::host::searches::{BackgroundSearch, SearchKind, SearchStatus, Searches, use_searches};
 use crate::platform::dom;
-use crate::words::{self, localize, search as texts};
+use crate::words::{self, format_count, localize, search as texts};
 use quorate::model::{Lang, Text, Time};
 use quorate::scenario::{LocalizedText, Scenario, from_json, to_json, to_json_pretty, to_link};
 
@@ -44,10 +44,6 @@ pub(crate) fn FindTab(props: &SearchProps) -> Html {
     use_auto_open_counterexample(props, search.as_ref());
     let is_running = search.as_ref().is_some_and(|search| search.status == SearchStatus::Running);
     let options = SCHEDULE_LIMITS.map(|n| AttrValue::from(format_count(n))).to_vec();
-    let pick = {
-        let limit = limit.clone();
-        Callback::from(move |index| limit.set(index))
-    };
     let name = if search.is_none() { texts::FIND_START } else { texts::FIND_AGAIN };
     let primary = search.as_ref().is_none_or(|one| counterexample_of(one).is_none());
     html! {
@@ -58,12 +54,12 @@ pub(crate) fn FindTab(props: &SearchProps) -> Html {
             <div class="search-form">
                 <div class="row wrap">
                     <span class="row-label">{ texts::FIND_LIMIT.get(lang) }</span>
-                    <SegmentedControl label={texts::FIND_LIMIT.get(lang)} {options} chosen={Some(*limit)} on_pick={pick} />
+                    <SegmentedControl label={texts::FIND_LIMIT.get(lang)} {options} chosen={Some(*limit)} on_pick={limit.setter()} />
                     // The button stays the same element, so that it keeps the focus when its meaning changes.
                     { if is_running { cancel_button(props, SearchKind::FindCounterexample) } else { render_icon_button(lang, name, Icon::Search, primary, start) } }
                 </div>
             </div>
-            <div>{ search.map(|search| render_own_results(props, &search, render_status(props, &search))) }</div>
+            <div>{ search.map(|search| render_own_results(props, &search, render_status)) }</div>
         </div>
     }
 }
@@ -175,9 +171,6 @@ fn render_search_scope(props: &SearchProps) -> Html {
 
 fn render_status(props: &SearchProps, search: &BackgroundSearch) -> Html {
     let lang = props.panel.lang;
-    if let Some(why) = error_message(search, lang) {
-        return html! { <p class="trouble" role="alert">{ why }</p> };
-    }
     let Some(TaskReport::Find(report)) = search.report.as_deref() else {
         let words = if search.status == SearchStatus::Running { texts::STARTING } else { texts::CANCELLED };
         return html! {

@@ -1,15 +1,15 @@
 //! Checks a history from a file or a sample for linearizability. Shows the verdict, and draws the operations as bars.
 
 use super::search::{
-    SearchProps, SearchStat, cancel_button, elapsed_time_stat, error_message, format_count,
-    render_search_title, render_stats, screen_reader_status,
+    SearchProps, SearchStat, cancel_button, elapsed_time_stat, render_own_results, render_search_title,
+    render_stats, screen_reader_status,
 };
 use crate::controls::Picker;
 use crate::controls::icons::{Icon, icon};
 use crate::controls::progress::render_progress_bar;
 use crate::host::searches::{BackgroundSearch, SearchKind, SearchStatus, use_searches};
 use crate::platform::files;
-use crate::words::{self, localize, search as texts};
+use crate::words::{self, format_count, localize, search as texts};
 use quorate::check::linear::Model;
 use quorate::history::{Format, NilReads};
 use quorate::model::{Lang, Text};
@@ -17,7 +17,6 @@ use quorate::scenario::LocalizedText;
 use quorate::task::{CheckReport, CheckRequest, HistoryOperationBar, TaskReport, TaskRequest};
 use quorate::verdict::Judgement;
 use std::rc::Rc;
-use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
@@ -64,8 +63,7 @@ pub(crate) fn HistoryCheckTab(props: &SearchProps) -> Html {
             nil_reads: NilReads::ALL[*nil_reads],
         };
         Callback::from(move |event: Event| {
-            let input = event.target().and_then(|target| target.dyn_into::<web_sys::HtmlInputElement>().ok());
-            let Some(input) = input else { return };
+            let Some(input) = event.target_dyn_into::<web_sys::HtmlInputElement>() else { return };
             let Some(file) = input.files().and_then(|files| files.get(0)) else { return };
             let (searches, unreadable, request) = (searches.clone(), unreadable.clone(), request.clone());
             spawn_local(async move {
@@ -90,10 +88,6 @@ pub(crate) fn HistoryCheckTab(props: &SearchProps) -> Html {
     let meanings = [texts::NIL_IS_NO_VALUE, texts::NIL_IS_ANY_VALUE]
         .map(|text| AttrValue::from(text.get(lang)))
         .to_vec();
-    let pick = |state: &UseStateHandle<usize>| {
-        let state = state.clone();
-        Callback::from(move |index| state.set(index))
-    };
     let sample = |(name, text): (Text, &'static str)| {
         let (searches, unreadable) = (props.searches.clone(), unreadable.clone());
         let onclick = Callback::from(move |_: MouseEvent| {
@@ -115,19 +109,19 @@ pub(crate) fn HistoryCheckTab(props: &SearchProps) -> Html {
                 <div class="row wrap">
                     <span class="row">
                         <span class="row-label">{ texts::FORMAT.get(lang) }</span>
-                        <Picker label={texts::FORMAT.get(lang)} options={formats} chosen={*format} on_pick={pick(&format)} />
+                        <Picker label={texts::FORMAT.get(lang)} options={formats} chosen={*format} on_pick={format.setter()} />
                     </span>
                     <span class="row">
                         <span class="row-label">{ texts::OBJECT.get(lang) }</span>
-                        <Picker label={texts::OBJECT.get(lang)} options={models} chosen={*model} on_pick={pick(&model)} />
+                        <Picker label={texts::OBJECT.get(lang)} options={models} chosen={*model} on_pick={model.setter()} />
                     </span>
                     <span class="row">
                         <span class="row-label">{ texts::INITIAL_VALUE.get(lang) }</span>
-                        <Picker label={texts::INITIAL_VALUE.get(lang)} options={initials} chosen={*initial} on_pick={pick(&initial)} />
+                        <Picker label={texts::INITIAL_VALUE.get(lang)} options={initials} chosen={*initial} on_pick={initial.setter()} />
                     </span>
                     <span class="row">
                         <span class="row-label">{ texts::NIL_READS.get(lang) }</span>
-                        <Picker label={texts::NIL_READS.get(lang)} options={meanings} chosen={*nil_reads} on_pick={pick(&nil_reads)} />
+                        <Picker label={texts::NIL_READS.get(lang)} options={meanings} chosen={*nil_reads} on_pick={nil_reads.setter()} />
                     </span>
                     <label class="btn file primary">
                         { icon(Icon::Upload) }
@@ -141,16 +135,13 @@ pub(crate) fn HistoryCheckTab(props: &SearchProps) -> Html {
                 <div class="buttons">{ for SAMPLE_HISTORIES.map(sample) }</div>
             </div>
             <div>{ unreadable.as_ref().map(|why| html! { <p class="trouble" role="alert">{ why }</p> }) }</div>
-            <div>{ search.map(|search| render_status(props, &search)) }</div>
+            <div>{ search.map(|search| render_own_results(props, &search, render_status)) }</div>
         </div>
     }
 }
 
 fn render_status(props: &SearchProps, search: &BackgroundSearch) -> Html {
     let lang = props.panel.lang;
-    if let Some(why) = error_message(search, lang) {
-        return html! { <p class="trouble" role="alert">{ why }</p> };
-    }
     match search.report.as_deref() {
         Some(TaskReport::Check(report)) if report.judgement.is_some() => render_result(search, report, lang),
         Some(_) | None if search.status == SearchStatus::Running => html! {

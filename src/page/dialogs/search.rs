@@ -13,7 +13,7 @@ use crate::controls::{ImageButtons, ImageSource};
 use crate::host::searches::{BackgroundSearch, SearchKind, SearchStatus, Searches, use_searches};
 use crate::host::{ByAddress, Host, PanelProps};
 use crate::platform::dom;
-use crate::words::{self, localize, search as texts};
+use crate::words::{self, format_count, localize, search as texts};
 use quorate::ask::csv::format_table;
 use quorate::model::{Lang, Text};
 use quorate::scenario::Scenario;
@@ -54,14 +54,7 @@ pub(crate) fn SearchDialog(props: &SearchProps) -> Html {
     use_searches(&props.searches);
     let lang = props.panel.lang;
     let names = SearchKind::ALL.map(|kind| AttrValue::from(kind.display_name().get(lang))).to_vec();
-    let pick = {
-        let on_kind = props.on_kind.clone();
-        Callback::from(move |index: usize| {
-            if let Some(kind) = SearchKind::ALL.get(index) {
-                on_kind.emit(*kind);
-            }
-        })
-    };
+    let pick = props.on_kind.reform(|index: usize| SearchKind::ALL[index]);
     {
         // Marks the result as seen, after rendering and not during it.
         let (searches, kind) = (props.searches.clone(), props.kind);
@@ -94,19 +87,6 @@ pub(crate) fn render_stats(lang: Lang, list: Vec<SearchStat>) -> Html {
         html! { <div key={name.en} class="figure"><dt>{ words::capitalize(name.get(lang)) }</dt><dd>{ value.clone() }</dd></div> }
     };
     html! { <dl class="figures">{ for list.iter().map(figure) }</dl> }
-}
-
-/// Formats a number with thin spaces as thousands separators, as in `12 345`.
-pub(crate) fn format_count(n: u64) -> String {
-    let digits = n.to_string();
-    let mut out = String::new();
-    for (index, digit) in digits.chars().enumerate() {
-        if index > 0 && (digits.len() - index).is_multiple_of(3) {
-            out.push('\u{202f}');
-        }
-        out.push(digit);
-    }
-    out
 }
 
 /// Formats a rate per second, or returns a dash if too little time has elapsed.
@@ -200,12 +180,21 @@ pub(crate) fn open_revision(host: &Host) -> Option<Rc<Scenario>> {
     Some(host.read(|session| Rc::clone(session.scenario_at_last_edit())))
 }
 
-/// Renders a search's results. Those of another scenario are folded away, so that they are not taken for the open one's.
-pub(crate) fn render_own_results(props: &SearchProps, search: &BackgroundSearch, results: Html) -> Html {
+/// Renders a search's error, or else its results. Those of another scenario are folded away, so that they are not
+/// taken for the open one's.
+pub(crate) fn render_own_results(
+    props: &SearchProps,
+    search: &BackgroundSearch,
+    render: impl FnOnce(&SearchProps, &BackgroundSearch) -> Html,
+) -> Html {
+    let lang = props.panel.lang;
+    let results = match error_message(search, lang) {
+        Some(why) => html! { <p class="trouble" role="alert">{ why }</p> },
+        None => render(props, search),
+    };
     if search.scenario.is_none() || search.scenario == open_revision(&props.panel.host) {
         return results;
     }
-    let lang = props.panel.lang;
     let summary = localize(texts::EARLIER_RESULTS, lang, &[("title", search.title.get(lang))]);
     html! { <details class="earlier-results"><summary>{ summary }</summary>{ results }</details> }
 }
@@ -247,7 +236,7 @@ pub(crate) fn cancel_button(props: &SearchProps, kind: SearchKind) -> Html {
 }
 
 /// Returns an error message if the search's worker failed or its request was rejected.
-pub(crate) fn error_message(search: &BackgroundSearch, lang: Lang) -> Option<String> {
+fn error_message(search: &BackgroundSearch, lang: Lang) -> Option<String> {
     match (&search.status, search.report.as_deref()) {
         (SearchStatus::Failed, None) => Some(texts::WORKER_NO_START.get(lang).to_owned()),
         (SearchStatus::Failed, Some(_)) => Some(texts::WORKER_BROKE.get(lang).to_owned()),
@@ -274,8 +263,7 @@ pub(crate) fn SearchChip(props: &SearchChipProps) -> Html {
     use_searches(&props.searches);
     let lang = props.lang;
     let Some((kind, search)) = props.searches.first_running_or_unseen() else { return html! { <span /> } };
-    let on_show = props.on_show.clone();
-    let click = Callback::from(move |_: MouseEvent| on_show.emit(kind));
+    let click = props.on_show.reform(move |_: MouseEvent| kind);
     let (class, mark, text) = match search.status {
         SearchStatus::Running => ("computing", None, describe_progress(&search, lang)),
         SearchStatus::Done | SearchStatus::Cancelled | SearchStatus::Failed => {

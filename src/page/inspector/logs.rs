@@ -71,15 +71,13 @@ fn data_slot_attribute(node: NodeId, slot: u32) -> String {
 
 /// Returns the node and log index of the committed log cell that a DOM event targets.
 fn event_target_cell(event: &web_sys::Event, cells: &[(NodeId, u32)]) -> Option<(NodeId, u32)> {
-    let target = event.target()?.dyn_into::<web_sys::Element>().ok()?;
-    let name = target.closest("[data-slot]").ok()??.get_attribute("data-slot")?;
+    let name = dom::closest_to_target(event, "[data-slot]")?.get_attribute("data-slot")?;
     cells.iter().copied().find(|(node, slot)| data_slot_attribute(*node, *slot) == name)
 }
 
 /// Focuses a cell if it is rendered.
 fn focus_cell(event: &web_sys::Event, name: &str) {
-    let target = event.target().and_then(|target| target.dyn_into::<web_sys::Element>().ok());
-    let table = target.and_then(|target| target.closest("table").ok().flatten());
+    let table = dom::closest_to_target(event, "table");
     let cell = table.and_then(|table| table.query_selector(&format!("[data-slot='{name}']")).ok().flatten());
     if let Some(cell) = cell.and_then(|cell| cell.dyn_into::<web_sys::HtmlElement>().ok()) {
         let _ = cell.focus();

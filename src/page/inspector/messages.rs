@@ -37,15 +37,11 @@ pub(crate) fn MessagesTab(props: &PanelProps) -> Html {
     let items = listed[list.rendered_range.clone()]
         .iter()
         .map(|flight| render_message_item(props, spec, flight, at, is_chosen(flight)));
-    let switch = {
-        let hides_routine = hides_routine.clone();
-        Callback::from(move |on| hides_routine.set(on))
-    };
     html! {
         <section class="part listing" aria-label={words::TAB_MESSAGES.get(lang)}>
             <div class="part-head">
                 <h2>{ localize(words::IN_FLIGHT, lang, &[("n", &all.to_string())]) }</h2>
-                <Toggle label={words::FOLD_ROUTINE.get(lang)} on={*hides_routine} on_switch={switch} />
+                <Toggle label={words::FOLD_ROUTINE.get(lang)} on={*hides_routine} on_switch={hides_routine.setter()} />
             </div>
             if listed.is_empty() {
                 <p class="hint">{ words::NO_MESSAGES.get(lang) }</p>

@@ -225,10 +225,6 @@ fn ClientRequestForm(props: &ClientRequestFormProps) -> Html {
     let ClientRequestFormProps { host, node, up, lang } = props;
     let (node, lang) = (*node, *lang);
     let (key, value) = (use_state(|| 0_usize), use_state(|| 0_usize));
-    let pick = |slot: &UseStateHandle<usize>| {
-        let slot = slot.clone();
-        Callback::from(move |index| slot.set(index))
-    };
     let keys: Vec<AttrValue> =
         (0..KEY_OPTION_COUNT).map(|key| AttrValue::from(Key(key).to_string())).collect();
     let mut values = vec![AttrValue::from(words::NEW_VALUE.get(lang))];
@@ -241,9 +237,9 @@ fn ClientRequestForm(props: &ClientRequestFormProps) -> Html {
     let written = value.checked_sub(1).map(|value| Value(value as u32));
     html! {
         <div class="buttons ask" role="group" aria-label={words::ASK.get(lang)}>
-            <Picker label={words::ASK_KEY.get(lang)} options={keys} chosen={*key} on_pick={pick(&key)} />
+            <Picker label={words::ASK_KEY.get(lang)} options={keys} chosen={*key} on_pick={key.setter()} />
             { button(words::READ, ManualEdit::Read(node, asked)) }
-            <Picker label={words::ASK_VALUE.get(lang)} options={values} chosen={*value} on_pick={pick(&value)} />
+            <Picker label={words::ASK_VALUE.get(lang)} options={values} chosen={*value} on_pick={value.setter()} />
             { button(words::WRITE, ManualEdit::Write(node, asked, written)) }
         </div>
     }

@@ -169,7 +169,7 @@ fn TraceSearchBox(props: &TraceSearchBoxProps) -> Html {
     };
     let go = |on: bool| {
         let (host, typed, said, on_found) = (host.clone(), (*typed).clone(), said.setter(), on_found.clone());
-        move || {
+        Callback::from(move |()| {
             let (host, typed, said, on_found) = (host.clone(), typed.clone(), said.clone(), on_found.clone());
             spawn_local(async move {
                 let found = if is_json_condition(&typed) {
@@ -187,19 +187,10 @@ fn TraceSearchBox(props: &TraceSearchBoxProps) -> Html {
                     Err(why) => said.set(why),
                 }
             });
-        }
-    };
-    let onsubmit = {
-        let go = go(true);
-        Callback::from(move |event: SubmitEvent| {
-            event.prevent_default();
-            go();
         })
     };
-    let back = {
-        let go = go(false);
-        Callback::from(move |_: MouseEvent| go())
-    };
+    let onsubmit = go(true).reform(|event: SubmitEvent| event.prevent_default());
+    let back = go(false).reform(|_: MouseEvent| ());
     let nothing = typed.trim().is_empty();
     let examples = host.read(|session| {
         let scenario = session.focused().scenario();

@@ -2,6 +2,7 @@
 
 use crate::host::sliced::{IncrementalTask, use_time_sliced};
 use crate::host::{ByAddress, PanelProps};
+use crate::platform::dom;
 use crate::words::{self, localize};
 use quorate::model::{Arg, NodeId, Time, write_arg};
 use quorate::session::{Playback, Session};
@@ -87,8 +88,7 @@ pub(crate) fn NodeValuePlot(props: &PanelProps) -> Html {
         }
     };
     let seek = host.callback(move |host, event: MouseEvent| {
-        let Some(svg) = event.target_dyn_into::<web_sys::Element>() else { return };
-        let area = svg.closest("svg").ok().flatten().map(|svg| svg.get_bounding_client_rect());
+        let area = dom::closest_to_target(&event, "svg").map(|svg| svg.get_bounding_client_rect());
         let Some(area) = area.filter(|area| area.width() > 0.0) else { return };
         let share = ((f64::from(event.client_x()) - area.left()) / area.width()).clamp(0.0, 1.0);
         host.perform(Playback::Seek(Time((share * end.0 as f64) as u64)));

@@ -163,10 +163,7 @@ pub(super) fn ClaimEditor(props: &PanelProps) -> Html {
         let add = set_claims([&scenario.0.claims[..], &[*claim]].concat());
         html! { <span class="claim-buttons">{ button(words::CLAIM_ADD, text, Icon::Plus, add) }</span> }
     }));
-    let oninput = {
-        let typed = typed.clone();
-        Callback::from(move |event: InputEvent| typed.set(input_value(&event)))
-    };
+    let oninput = Callback::from(typed.setter()).reform(|event: InputEvent| input_value(&event));
     let onsubmit = {
         let (host, scenario) = (host.clone(), scenario.clone());
         let (typed, place, error) = (typed.clone(), place.clone(), error.clone());

@@ -6,7 +6,6 @@ use crate::words::{lesson as texts, localize};
 use quorate::model::Lang;
 use quorate::scenario::LocalizedText;
 use std::rc::Rc;
-use wasm_bindgen::JsCast as _;
 use yew::prelude::*;
 
 #[derive(Clone, PartialEq, Properties)]
@@ -47,7 +46,7 @@ pub(super) fn LocalizedTextInput(props: &LocalizedTextInputProps) -> Html {
     let oninput = {
         let (other, blank, draft) = (other.clone(), blank.setter(), Rc::clone(&draft));
         Callback::from(move |event: InputEvent| {
-            let area = event.target().and_then(|it| it.dyn_into::<web_sys::HtmlTextAreaElement>().ok());
+            let area = event.target_dyn_into::<web_sys::HtmlTextAreaElement>();
             let text = area.map_or_else(|| input_value(&event), |area| area.value());
             let is_blank = needed && text.trim().is_empty() && other.trim().is_empty();
             blank.set(is_blank);

@@ -115,10 +115,7 @@ pub(crate) fn LessonEditor(props: &LessonEditorProps) -> Html {
             shows_claims.set(fold.is_some_and(|fold| fold.has_attribute("open")));
         })
     };
-    let settle = {
-        let reported_problem = reported_problem.setter();
-        Callback::from(move |()| reported_problem.set(None))
-    };
+    let settle = Callback::from(reported_problem.setter()).reform(|()| None);
     let attempt_text = if reported_problem.is_some() { texts::LESSON_TRY_ON } else { texts::LESSON_TRY };
     let close = words::CLOSE.get(lang);
     html! {

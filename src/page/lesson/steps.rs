@@ -87,10 +87,7 @@ pub(super) fn StoryStepList(props: &StoryStepListProps) -> Html {
             }
         })
     };
-    let on_removed = {
-        let open = open.setter();
-        Callback::from(move |()| open.set(None))
-    };
+    let on_removed = Callback::from(open.setter()).reform(|()| None);
     let on_moved = {
         let (host, open, note) = (host.clone(), open.setter(), note.setter());
         Callback::from(move |place: usize| {

@@ -41,7 +41,8 @@ pub(crate) fn prefers_reduced_motion() -> bool {
     matches_media_query("(prefers-reduced-motion: reduce)")
 }
 
-/// An event listener that is removed when dropped.
+/// An event listener that is removed when dropped. On an element inside the body, it may prevent the default action of
+/// any event, unlike Yew's passive `wheel` listeners.
 pub(crate) struct Listener {
     target: EventTarget,
     event_name: &'static str,
@@ -121,6 +122,14 @@ pub(crate) fn set_css_property(node: &yew::NodeRef, name: &str, value: &str) {
     if let Some(element) = node.cast::<web_sys::HtmlElement>() {
         let _ = element.style().set_property(name, value);
     }
+}
+
+/// Returns a reference for an element, and keeps a CSS property of that element at `value`.
+#[yew::hook]
+pub(crate) fn use_css_property(name: &'static str, value: String) -> yew::NodeRef {
+    let node = yew::use_node_ref();
+    yew::use_effect_with((node.clone(), value), move |(node, value)| set_css_property(node, name, value));
+    node
 }
 
 /// Returns a random seed that is short enough to read aloud. This is the simulator's only source of real randomness.
@@ -340,6 +349,11 @@ pub(crate) fn has_open_dialog() -> bool {
 /// The first element that matches a selector.
 pub(crate) fn query_selector(selector: &str) -> Option<web_sys::Element> {
     document()?.query_selector(selector).ok()?
+}
+
+/// The event's target or its nearest ancestor that matches a selector.
+pub(crate) fn closest_to_target(event: &Event, selector: &str) -> Option<web_sys::Element> {
+    event.target()?.dyn_into::<web_sys::Element>().ok()?.closest(selector).ok()?
 }
 
 /// Returns the URL of the licence notices for everything that the page bundles. Only a published build has them.

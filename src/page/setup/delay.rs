@@ -46,10 +46,8 @@ pub(crate) fn DelayEditor(props: &DelayEditorProps) -> Html {
         .chain(own)
         .map(|distribution| AttrValue::from(distribution.get(lang)));
     let options = options.collect::<Vec<_>>();
-    let pick = {
-        let (delay, on_change) = (delay.clone(), on_change.clone());
-        Callback::from(move |index| on_change.emit((convert_distribution(&delay, index), None)))
-    };
+    let current = delay.clone();
+    let pick = on_change.reform(move |index| (convert_distribution(&current, index), None));
     html! {
         <div class="delay">
             <div class="row">
@@ -74,7 +72,7 @@ fn render_parameters(props: &DelayEditorProps) -> Html {
     let lang = *lang;
     match delay {
         Delay::Constant(us) => html! {
-            <div>{ duration_row(props, words::VALUE, *us as f64, |_, us| Delay::Constant(us as u64)) }</div>
+            <div>{ duration_row(props, words::VALUE, *us as f64, |us| Delay::Constant(us as u64)) }</div>
         },
         Delay::Uniform { least, most } => {
             let range = SpanRange { least: Span(*least), most: Span(*most) };
@@ -83,38 +81,26 @@ fn render_parameters(props: &DelayEditorProps) -> Html {
             let fields = render_time_range(label, lang, range, (Span(0), DELAY_MAX), false, &on_change);
             html! { <div>{ render_setting_row(words::BETWEEN.get(lang), "", fields) }</div> }
         }
-        Delay::Normal { mean, deviation } => html! {
+        &Delay::Normal { mean, deviation } => html! {
             <div>
-                { duration_row(props, words::MEAN, *mean, |delay, mean| {
-                    if let Delay::Normal { deviation, .. } = delay { Delay::Normal { mean, deviation: *deviation } } else { delay.clone() }
-                }) }
-                { duration_row(props, words::DEVIATION, *deviation, |delay, deviation| {
-                    if let Delay::Normal { mean, .. } = delay { Delay::Normal { mean: *mean, deviation } } else { delay.clone() }
-                }) }
+                { duration_row(props, words::MEAN, mean, move |mean| Delay::Normal { mean, deviation }) }
+                { duration_row(props, words::DEVIATION, deviation, move |deviation| Delay::Normal { mean, deviation }) }
             </div>
         },
-        Delay::LogNormal { median, sigma } => html! {
+        &Delay::LogNormal { median, sigma } => html! {
             <div>
-                { duration_row(props, words::MEDIAN, *median, |delay, median| {
-                    if let Delay::LogNormal { sigma, .. } = delay { Delay::LogNormal { median, sigma: *sigma } } else { delay.clone() }
-                }) }
-                { shape_row(props, words::SIGMA, *sigma, 1, 200, |delay, sigma| {
-                    if let Delay::LogNormal { median, .. } = delay { Delay::LogNormal { median: *median, sigma } } else { delay.clone() }
-                }) }
+                { duration_row(props, words::MEDIAN, median, move |median| Delay::LogNormal { median, sigma }) }
+                { shape_row(props, words::SIGMA, sigma, 1, 200, move |sigma| Delay::LogNormal { median, sigma }) }
             </div>
         },
-        Delay::Pareto { least, alpha } => html! {
+        &Delay::Pareto { least, alpha } => html! {
             <div>
-                { duration_row(props, words::LEAST, *least, |delay, least| {
-                    if let Delay::Pareto { alpha, .. } = delay { Delay::Pareto { least, alpha: *alpha } } else { delay.clone() }
-                }) }
-                { shape_row(props, words::TAIL, *alpha, 105, 600, |delay, alpha| {
-                    if let Delay::Pareto { least, .. } = delay { Delay::Pareto { least: *least, alpha } } else { delay.clone() }
-                }) }
+                { duration_row(props, words::LEAST, least, move |least| Delay::Pareto { least, alpha }) }
+                { shape_row(props, words::TAIL, alpha, 105, 600, move |alpha| Delay::Pareto { least, alpha }) }
             </div>
         },
         Delay::Exponential { mean } => html! {
-            <div>{ duration_row(props, words::MEAN, *mean, |_, mean| Delay::Exponential { mean }) }</div>
+            <div>{ duration_row(props, words::MEAN, *mean, |mean| Delay::Exponential { mean }) }</div>
         },
         Delay::Empirical(values) => html! {
             <div><p class="hint">{ localize(words::MEASURED_N, lang, &[("n", &values.len().to_string())]) }</p></div>
@@ -126,10 +112,15 @@ fn render_parameters(props: &DelayEditorProps) -> Html {
 }
 
 /// Renders a field for a distribution parameter that is a duration in microseconds.
-fn duration_row(props: &DelayEditorProps, name: Text, us: f64, make: fn(&Delay, f64) -> Delay) -> Html {
-    let DelayEditorProps { label, delay, lang, on_change, .. } = props;
-    let (lang, name, delay) = (*lang, name.get(*lang), delay.clone());
-    let on_change = on_change.reform(move |time: Span| (make(&delay, time.0 as f64), None));
+fn duration_row(
+    props: &DelayEditorProps,
+    name: Text,
+    us: f64,
+    make: impl Fn(f64) -> Delay + 'static,
+) -> Html {
+    let DelayEditorProps { label, lang, on_change, .. } = props;
+    let (lang, name) = (*lang, name.get(*lang));
+    let on_change = on_change.reform(move |time: Span| (make(time.0 as f64), None));
     let field = html! {
         <TimeInput label={format!("{label}: {name}")} {lang} value={Span(us as u64)} least={Span(0)} most={DELAY_MAX} {on_change} />
     };
@@ -143,16 +134,13 @@ fn shape_row(
     shape: f64,
     min: u64,
     max: u64,
-    make: fn(&Delay, f64) -> Delay,
+    make: impl Fn(f64) -> Delay + 'static,
 ) -> Html {
-    let DelayEditorProps { label, delay, lang, on_change, .. } = props;
-    let lang = *lang;
-    let (delay, on_change) = (delay.clone(), on_change.clone());
-    let slide = Callback::from(move |(hundredths, gesture): (u64, u32)| {
-        on_change.emit((make(&delay, hundredths as f64 / 100.0), Some(gesture)));
-    });
+    let DelayEditorProps { label, lang, on_change, .. } = props;
+    let slide = on_change
+        .reform(move |(hundredths, gesture): (u64, u32)| (make(hundredths as f64 / 100.0), Some(gesture)));
     let text = words::format_number(shape, 2);
-    let name = name.get(lang);
+    let name = name.get(*lang);
     render_setting_row(
         name,
         text.clone(),

@@ -94,10 +94,7 @@ struct CollapsibleSectionProps {
 #[component]
 fn CollapsibleSection(props: &CollapsibleSectionProps) -> Html {
     let was_opened = use_state_eq(|| props.open);
-    let onclick = {
-        let was_opened = was_opened.setter();
-        Callback::from(move |_: MouseEvent| was_opened.set(true))
-    };
+    let onclick = Callback::from(was_opened.setter()).reform(|_: MouseEvent| true);
     html! {
         <details class="fold" open={props.open}>
             <summary {onclick}><h2>{ &props.title }</h2><span class="fold-extra">{ props.extra.clone() }</span></summary>

@@ -29,10 +29,9 @@ pub(super) fn ProtocolSection(props: &SetupSectionProps) -> Html {
     let mut names =
         PROTOCOLS.iter().map(|entry| AttrValue::from(entry.spec.name.get(lang))).collect::<Vec<_>>();
     let chosen = PROTOCOLS.iter().position(|entry| entry == scenario.entry).unwrap_or(PROTOCOLS.len());
-    let (beside, looked_at) = host.read(|session| {
+    let beside = host.read(|session| {
         let is_fork = session.scenario().fork().is_some();
-        let beside = session.scenario().beside.as_ref().map(|beside| (beside.entry, is_fork));
-        (beside, session.focus())
+        session.scenario().beside.as_ref().map(|beside| (beside.entry, is_fork))
     });
     let mut others: Vec<AttrValue> =
         [texts::BESIDE_NONE, texts::BESIDE_FORK].map(|text| text.get(lang).into()).to_vec();
@@ -59,9 +58,9 @@ pub(super) fn ProtocolSection(props: &SetupSectionProps) -> Html {
         let entry = place.checked_sub(2).and_then(|place| PROTOCOLS.get(place));
         host.perform(SetupEdit::Beside(entry));
     });
-    let title = match (beside, looked_at) {
-        (None, _) => words::PROTOCOL.get(lang).to_owned(),
-        (Some(_), _) => format!("{}: {}", words::PROTOCOL.get(lang), spec.name.get(lang)),
+    let title = match beside {
+        None => words::PROTOCOL.get(lang).to_owned(),
+        Some(_) => format!("{}: {}", words::PROTOCOL.get(lang), spec.name.get(lang)),
     };
     html! {
         <section class="part" aria-label={words::PROTOCOL.get(lang)}>

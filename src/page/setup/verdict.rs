@@ -1,8 +1,8 @@
 //! Describes the safety and fault tolerance of the weights and thresholds. The verdict covers only the quorum rule.
 //! If the run fails despite a safe rule, the verdict says so and omits the check mark.
 
-use super::SetupSectionProps;
 use super::byzantine_verdict::ByzantineVerdict;
+use super::{SetupSectionProps, render_setting_row};
 use crate::controls::icons::{Icon, icon};
 use crate::controls::terms::render_with_tooltips;
 use crate::controls::{Slider, SliderScale};
@@ -125,20 +125,16 @@ fn RuleVerdict(props: &RuleVerdictProps) -> Html {
                 </div>
             </div>
             if quorums {
-                <div class="row">
-                    <span class="row-label">{ words::AVAILABILITY.get(lang) }</span>
-                    <span class="row-value">{ up_text.clone() }</span>
-                    <span class="row-control">
-                        <Slider
-                            host={props.host.clone()}
-                            label={words::AVAILABILITY.get(lang)}
-                            value={place}
-                            scale={SliderScale::Linear { min: 0, max: NODE_UP_PROBABILITIES.len() as u64 - 1 }}
-                            text={up_text}
-                            on_change={set_up}
-                        />
-                    </span>
-                </div>
+                { render_setting_row(words::AVAILABILITY.get(lang), up_text.clone(), html! {
+                    <Slider
+                        host={props.host.clone()}
+                        label={words::AVAILABILITY.get(lang)}
+                        value={place}
+                        scale={SliderScale::Linear { min: 0, max: NODE_UP_PROBABILITIES.len() as u64 - 1 }}
+                        text={up_text}
+                        on_change={set_up}
+                    />
+                }) }
                 <p class="alive">{ describe_availability(availability, lang) }</p>
             }
         </div>

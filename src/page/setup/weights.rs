@@ -4,7 +4,7 @@
 use super::systems::QuorumSystemsSection;
 use super::verdict::QuorumVerdicts;
 use super::{SetupSectionProps, render_collapsible};
-use crate::platform::dom;
+use crate::platform::dom::use_css_property;
 use crate::words::{self, localize};
 use quorate::model::{Lang, NodeId};
 use quorate::quorum::{self, Rule};
@@ -106,14 +106,8 @@ struct VotingPowerBarProps {
 /// Shows how often a node's vote is decisive.
 #[component]
 fn VotingPowerBar(props: &VotingPowerBarProps) -> Html {
-    let node = use_node_ref();
     let percent = (props.share * 1_000.0).round() / 10.0;
-    {
-        let node = node.clone();
-        use_effect_with(percent.to_string(), move |percent| {
-            dom::set_css_property(&node, "--fill", &format!("{percent}%"));
-        });
-    }
+    let node = use_css_property("--fill", format!("{percent}%"));
     html! {
         <span ref={node} class={classes!("power", (props.share == 0.0).then_some("idle"))} role="img" aria-label={props.text.clone()} title={props.text.clone()} />
     }

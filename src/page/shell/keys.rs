@@ -13,7 +13,6 @@ use quorate::session::{
 };
 use std::cell::RefCell;
 use std::rc::Rc;
-use wasm_bindgen::JsCast;
 use web_sys::KeyboardEvent;
 use yew::prelude::*;
 
@@ -66,10 +65,7 @@ pub(crate) fn on_key_down(
     if event.default_prevented() || event.is_composing() || event.alt_key() {
         return KeyOutcome::Ignored;
     }
-    let target = event.target().and_then(|target| target.dyn_into::<web_sys::Element>().ok());
-    let within = |selector: &str| {
-        target.as_ref().is_some_and(|target| target.closest(selector).ok().flatten().is_some())
-    };
+    let within = |selector: &str| dom::closest_to_target(event, selector).is_some();
     let key = event.key();
     // The focused element may be gone, so open dialogs are checked as well.
     if dom::has_open_dialog() || dom::has_element(".menu:popover-open") || within("dialog") {
@@ -95,7 +91,7 @@ pub(crate) fn on_key_down(
     if within("input:not([type=checkbox]), textarea, select, [contenteditable]") {
         return KeyOutcome::Ignored;
     }
-    if target.as_ref().is_some_and(|target| is_scrolled_by(target, &key)) {
+    if event.target_dyn_into::<web_sys::Element>().is_some_and(|target| is_scrolled_by(&target, &key)) {
         return KeyOutcome::Ignored;
     }
     let target_uses_arrows = within("[role=tab], [role=slider], summary");

@@ -30,8 +30,7 @@ pub(crate) fn render_linked_caption(sentence: &str, lab: &DisplayedRun, lang: La
 pub(super) fn highlight_on_hover() -> Option<Listener> {
     let document = dom::document()?;
     Some(Listener::new(&document.clone(), "pointerover", move |event| {
-        let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
-        let pointed = target.and_then(|target| target.closest("[data-tie]").ok().flatten());
+        let pointed = dom::closest_to_target(&event, "[data-tie]");
         let keys = pointed.as_ref().and_then(|pointed| pointed.get_attribute("data-tie")).unwrap_or_default();
         let is_word = |element: &Element| element.tag_name() == "SPAN";
         let Ok(all) =

@@ -109,7 +109,7 @@ fn ShapeButton(props: &ShapeButtonProps) -> Html {
     let onkeydown = {
         let on_deed = on_deed.clone();
         Callback::from(move |event: KeyboardEvent| {
-            let Some(here) = event.target().and_then(|target| target.dyn_into::<SvgElement>().ok()) else {
+            let Some(here) = event.target_dyn_into::<SvgElement>() else {
                 return;
             };
             // Leave the browser's zoom and navigation shortcuts alone.

@@ -4,7 +4,7 @@
 use crate::controls::icons::{Icon, icon};
 use crate::host::sliced::run_time_sliced;
 use crate::host::{ByAddress, Host, PanelProps};
-use crate::platform::dom;
+use crate::platform::dom::{self, use_css_property};
 use crate::words;
 use quorate::critical_path::{OutageRange, Part, PartKind, format_length};
 use quorate::model::{Lang, Span};
@@ -124,10 +124,7 @@ struct PartButtonProps {
 #[component]
 fn PartButton(props: &PartButtonProps) -> Html {
     let PartButtonProps { kind, is_after_outage, name, length, is_current, onclick } = props;
-    let button = use_node_ref();
-    use_effect_with((button.clone(), *length), |(button, length)| {
-        dom::set_css_property(button, "flex-grow", &length.0.to_string());
-    });
+    let button = use_css_property("flex-grow", length.0.to_string());
     let time = format_length(*length);
     let label = format!("{name} {time}");
     html! {

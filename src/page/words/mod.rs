@@ -98,17 +98,21 @@ fn scale_to_unit(us: u64, size: u64) -> (f64, u8) {
 /// The symbols of the time units, smallest first. They are not translated.
 const TIME_UNITS: [&str; 3] = ["µs", "ms", "s"];
 
-/// Formats a point in time with thin spaces as thousands separators, such as `1 216.4 ms`.
-pub(crate) fn format_time(at: Time) -> String {
-    let tenths = at.0 / 100;
-    let (whole, tenth) = (tenths / 10, tenths % 10);
-    let mut digits = whole.to_string();
+/// Formats a number with thin spaces as thousands separators, as in `12 345`.
+pub(crate) fn format_count(n: u64) -> String {
+    let mut digits = n.to_string();
     let mut place = digits.len();
     while place > 3 {
         place -= 3;
         digits.insert(place, '\u{202f}');
     }
-    format!("{digits}.{tenth} {}", TIME_UNITS[1])
+    digits
+}
+
+/// Formats a point in time, such as `1 216.4 ms`.
+pub(crate) fn format_time(at: Time) -> String {
+    let tenths = at.0 / 100;
+    format!("{}.{} {}", format_count(tenths / 10), tenths % 10, TIME_UNITS[1])
 }
 
 /// Formats a latency in ms.

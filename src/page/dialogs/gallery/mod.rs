@@ -6,8 +6,8 @@ mod sandbox;
 mod sections;
 mod thumbnail;
 
-use crate::controls::Dialog;
 use crate::controls::book::{base_url, render_essay_link, render_search_link};
+use crate::controls::{Dialog, input_value};
 use crate::host::url_options::search_query;
 use crate::host::{DialogKind, PanelProps, storage};
 use crate::platform::dom;
@@ -19,7 +19,6 @@ use quorate::session::Open;
 use quorate::survive::System;
 use sections::{render_protocol_sections, render_section};
 use thumbnail::Thumbnail;
-use wasm_bindgen::JsCast as _;
 use yew::prelude::*;
 
 #[derive(Clone, PartialEq, Properties)]
@@ -34,13 +33,7 @@ pub(crate) fn Gallery(props: &GalleryProps) -> Html {
     let search = use_state_eq(|| search_query().unwrap_or_default());
     // The query applies once, and not after a reload or when the gallery is opened again.
     use_effect_with((), |()| _ = dom::remove_query_param("search"));
-    let oninput = {
-        let search = search.setter();
-        Callback::from(move |event: InputEvent| {
-            let input = event.target().and_then(|target| target.dyn_into::<web_sys::HtmlInputElement>().ok());
-            search.set(input.map(|input| input.value()).unwrap_or_default());
-        })
-    };
+    let oninput = Callback::from(search.setter()).reform(|event: InputEvent| input_value(&event));
     // Escape empties the field before it closes the dialog.
     let onkeydown = {
         let search = search.clone();

@@ -15,7 +15,6 @@ use image::{ImagePreview, SaveAnimation};
 use quorate::class::is_assignable;
 use quorate::scenario::{TITLE_MAX, to_json_pretty};
 use quorate::session::{Session, TimeSubject};
-use wasm_bindgen::JsCast;
 use yew::prelude::*;
 
 #[derive(Clone, PartialEq, Properties)]
@@ -59,10 +58,6 @@ fn ShareDialogBody(props: &ShareProps) -> Html {
             + &links::point_and_title_params(point.map(|(subject, _)| subject), own_title.as_deref())
     });
     let set_title = Callback::from(typed_title.setter()).reform(|event: InputEvent| input_value(&event));
-    let switch = {
-        let at_moment = at_moment.clone();
-        Callback::from(move |on| at_moment.set(on))
-    };
     let export = {
         let (host, name) = (host.clone(), dom::file_name(&title, "json"));
         Callback::from(move |_: MouseEvent| {
@@ -84,7 +79,7 @@ fn ShareDialogBody(props: &ShareProps) -> Html {
     let import = {
         let (host, on_close) = (host.clone(), props.on_close.clone());
         Callback::from(move |event: Event| {
-            let input = event.target().and_then(|target| target.dyn_into::<web_sys::HtmlInputElement>().ok());
+            let input = event.target_dyn_into::<web_sys::HtmlInputElement>();
             if let Some(files) = input.and_then(|input| input.files()).filter(|files| files.length() > 0) {
                 host.open_files(&files);
                 on_close.emit(());
@@ -125,7 +120,7 @@ fn ShareDialogBody(props: &ShareProps) -> Html {
                 </label>
                 if let Some(link) = link.filter(|_| has_address) {
                     <CopyBox label={words::LINK} text={format!("{}{link}", dom::base_url())} {lang} lines=2 />
-                    <Toggle label={at_text} on={*at_moment} on_switch={switch} />
+                    <Toggle label={at_text} on={*at_moment} on_switch={at_moment.setter()} />
                 } else if hand_out.is_some() {
                     <p class="hint">{ class::words::ON_DISK.get(lang) }</p>
                 }

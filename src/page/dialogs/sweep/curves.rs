@@ -1,10 +1,10 @@
 //! Plots the times measured in a sweep as cumulative distribution curves.
 
+use crate::platform::dom;
 use crate::words::{self, sweep as texts};
 use quorate::draw::round;
 use quorate::model::Lang;
 use quorate::task::{ReproducedResult, SweepRow};
-use wasm_bindgen::JsCast as _;
 use yew::prelude::*;
 
 /// The chart's width and height, in SVG user units.
@@ -71,11 +71,7 @@ pub(super) fn render_cdf_chart(
             .collect();
         let open = open.clone();
         Callback::from(move |event: MouseEvent| {
-            let Some(chart) = event.target().and_then(|target| target.dyn_into::<web_sys::Element>().ok())
-            else {
-                return;
-            };
-            let Some(chart) = chart.closest("svg").ok().flatten() else { return };
+            let Some(chart) = dom::closest_to_target(&event, "svg") else { return };
             let field = chart.get_bounding_client_rect();
             let at_x = (f64::from(event.client_x()) - field.left()) / field.width() * CHART_SIZE.0;
             let at_y = (f64::from(event.client_y()) - field.top()) / field.height() * CHART_SIZE.1;

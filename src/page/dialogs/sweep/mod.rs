@@ -9,9 +9,8 @@ use self::bars::{SweepBars, metric_label_and_unit};
 use self::curves::render_cdf_chart;
 use self::tables::{grid_axes, render_grid, render_table};
 use super::search::{
-    SearchProps, cancel_button, error_message, format_count, open_revision, render_icon_button,
-    render_own_results, render_result_buttons, render_search_title, render_skipped_checks,
-    screen_reader_status, use_form_state,
+    SearchProps, cancel_button, open_revision, render_icon_button, render_own_results, render_result_buttons,
+    render_search_title, render_skipped_checks, screen_reader_status, use_form_state,
 };
 use crate::canvas::words::LEADS_FIRST;
 use crate::controls::icons::Icon;
@@ -20,7 +19,7 @@ use crate::controls::{NumberBox, Picker, input_value};
 use crate::host::Host;
 use crate::host::searches::{BackgroundSearch, SearchKind, SearchStatus, use_searches};
 use crate::platform::dom;
-use crate::words::{self, localize, sweep as texts};
+use crate::words::{self, format_count, localize, sweep as texts};
 use quorate::model::{Lang, NodeId, SettingKind, SettingValue, Text};
 use quorate::scenario::{Claim, LocalizedText, PUBLISHED_EXPERIMENTS, Scenario, from_json, to_json};
 use quorate::session::Open;
@@ -197,10 +196,7 @@ pub(crate) fn SweepTab(props: &SearchProps) -> Html {
             );
         })
     };
-    let other = {
-        let is_own = is_own.setter();
-        Callback::from(move |_: MouseEvent| is_own.set(false))
-    };
+    let other = Callback::from(is_own.setter()).reform(|_: MouseEvent| false);
     let name = if search.is_none() { texts::START } else { texts::AGAIN };
     html! {
         <div class="search-body">
@@ -215,7 +211,7 @@ pub(crate) fn SweepTab(props: &SearchProps) -> Html {
                 // The button stays the same element, so that it keeps the focus when its meaning changes.
                 { if is_running { cancel_button(props, SearchKind::Sweep) } else if !*is_own && form.has_duplicate_field() { html! { <p class="trouble" role="alert">{ texts::SAME_FIELD.get(lang) }</p> } } else { render_icon_button(lang, name, Icon::Play, search.is_none(), start) } }
             </div>
-            <div>{ search.map(|search| render_own_results(props, &search, render_status(props, &search, &metric))) }</div>
+            <div>{ search.map(|search| render_own_results(props, &search, |props, search| render_status(props, search, &metric))) }</div>
             <PublishedExperiments host={host.clone()} {lang} on_open={is_own.setter()} />
         </div>
     }
@@ -239,10 +235,7 @@ fn PublishedExperiments(props: &PublishedExperimentsProps) -> Html {
         let read = PUBLISHED_EXPERIMENTS.iter().filter(|_| *is_open).filter_map(|text| from_json(text).ok());
         read.map(Rc::new).collect::<Vec<_>>()
     });
-    let show = {
-        let is_open = is_open.setter();
-        Callback::from(move |_: MouseEvent| is_open.set(true))
-    };
+    let show = Callback::from(is_open.setter()).reform(|_: MouseEvent| true);
     let entry = |scenario: &Rc<Scenario>| {
         let (host, on_open, scenario) = (host.clone(), on_open.clone(), Rc::clone(scenario));
         let title = scenario.title.get(lang).to_owned();
@@ -311,12 +304,10 @@ fn render_form(
             let text = input_value(&event);
             if text.contains('=') { text } else { format!("{path}{text}") }
         });
-        let pick = {
-            let (fields, on_input) = (fields.clone(), on_input.clone());
-            Callback::from(move |place: usize| {
-                on_input.emit(fields.get(place).map(|(_, offer)| offer.clone()).unwrap_or_default())
-            })
-        };
+        let offers = fields.clone();
+        let pick = on_input.reform(move |place: usize| {
+            offers.get(place).map(|(_, offer)| offer.clone()).unwrap_or_default()
+        });
         html! {
             <div class="row sweep-row">
                 <span class="row-label">{ label.get(lang) }</span>
@@ -366,9 +357,6 @@ fn render_form(
 
 fn render_status(props: &SearchProps, search: &BackgroundSearch, metric: &ChosenMetric) -> Html {
     let lang = props.panel.lang;
-    if let Some(why) = error_message(search, lang) {
-        return html! { <p class="trouble" role="alert">{ why }</p> };
-    }
     let Some(TaskReport::Sweep(report)) = search.report.as_deref() else { return html! { <div /> } };
     let is_running = search.status == SearchStatus::Running;
     let SweepReport { done, of, rows, .. } = report;

@@ -2,8 +2,7 @@
 
 use super::bars::metric_label_and_unit;
 use super::curves::CURVES_MAX;
-use crate::dialogs::search::format_count;
-use crate::words::{self, localize, sweep as texts};
+use crate::words::{self, format_count, localize, sweep as texts};
 use quorate::model::Lang;
 use quorate::sweep::{RunOutcome, SweepMetric};
 use quorate::task::{MetricStatistics, ReproducedResult, SweepRow};
@@ -84,9 +83,8 @@ pub(super) fn render_table(
     let has_uncounted = rows.iter().any(|row| row.without_election > 0);
     let is_published = rows.iter().any(|row| !row.published.is_empty());
     let opens = |place: usize, run: u64, text: String, class: &'static str| {
-        let open = open.clone();
         let label = localize(texts::OPEN_RUN, lang, &[("what", &text)]);
-        html! { <button class={classes!("text-button", class)} type="button" title={label.clone()} aria-label={label} onclick={Callback::from(move |_: MouseEvent| open.emit((place, run)))}>{ text }</button> }
+        html! { <button class={classes!("text-button", class)} type="button" title={label.clone()} aria-label={label} onclick={open.reform(move |_: MouseEvent| (place, run))}>{ text }</button> }
     };
     let row = |(place, row): (usize, &SweepRow)| {
         let step = rows.len().div_ceil(CURVES_MAX).max(1);
@@ -213,10 +211,10 @@ pub(super) fn render_grid(
             (None, None) if is_timed => "–".to_owned(),
             (None, None) => format!("{} %", successful_run_count(row) * 100 / row.runs.max(1)),
         };
-        let (open, run, title) = (open.clone(), row.worst().1, describe_outcomes(row, lang));
+        let (run, title) = (row.worst().1, describe_outcomes(row, lang));
         html! {
             <td key={other.to_owned()} class={row_css_class(row)}>
-                <button class={classes!("text-button", row_css_class(row))} type="button" title={title.clone()} aria-label={format!("{text}: {title}")} onclick={Callback::from(move |_: MouseEvent| open.emit((place, run)))}>{ text }</button>
+                <button class={classes!("text-button", row_css_class(row))} type="button" title={title.clone()} aria-label={format!("{text}: {title}")} onclick={open.reform(move |_: MouseEvent| (place, run))}>{ text }</button>
             </td>
         }
     };
