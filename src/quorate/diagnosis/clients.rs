@@ -7,11 +7,11 @@ use crate::model::{Arg, Command, Index, KeyValueLiterals, Log, NodeSet, Op, Outc
 use crate::scenario::{LocalizedText, words};
 use crate::script::replay::{HandlerCall, HandlerInput, LineProbe, ScriptReply};
 
-fn describe_operation(op: Op) -> LocalizedText {
+pub(super) fn describe_operation(op: Op) -> LocalizedText {
     LocalizedText::each(|lang| op.verb_phrase(KeyValueLiterals::NONE, lang))
 }
 
-const fn request(step: &HandlerCall) -> Option<Command> {
+pub(super) const fn request(step: &HandlerCall) -> Option<Command> {
     if let HandlerInput::Request(command) = step.input { Some(command) } else { None }
 }
 
@@ -88,7 +88,7 @@ pub(super) fn early_reply<'a>(history: &HandlerHistory<'a>, step: &'a HandlerCal
     replies(history, step).find_map(|(reply, Command { op, .. }, arrival)| {
         let index = appended_index(arrival)?;
         let (node, task, commit) = (step.node, describe_operation(op), step.after.commit);
-        let finding = if matches!(reply.outcome, Outcome::Redirect(_)) {
+        if matches!(reply.outcome, Outcome::Redirect(_)) {
             if is_read(op) || !is_applied_twice(history, op) {
                 return None;
             }
@@ -105,26 +105,25 @@ pub(super) fn early_reply<'a>(history: &HandlerHistory<'a>, step: &'a HandlerCal
                  committed, so the client’s retry would apply the write twice."
             );
             return Some(FaultyStep::new(step, fact, rule).line(reply.line));
-        } else if (Index(1).through(commit)).any(|it| {
+        }
+        if Index(1).through(commit).any(|it| {
             step.after.log.get(it).map(|it| it.command) == arrival.after.log.get(index).map(|it| it.command)
         }) {
             return None;
-        } else {
-            let fact = words!(
-                "{node} replies to the request to {task}, although it has not committed that \
-                 request’s {entry}.",
-                node,
-                task,
-                entry = entry(&arrival.after.log, index)
-            );
-            let rule =
-                text!("A node may reply to a request only after that request’s own entry is committed.");
-            FaultyStep::new(step, fact, rule).detail(match commit < index {
-                true => words!("Its commit index is {commit}.", commit),
-                false => words!("Another entry has replaced it."),
-            })
+        }
+        let fact = words!(
+            "{node} replies to the request to {task}, although it has not committed that \
+             request’s {entry}.",
+            node,
+            task,
+            entry = entry(&arrival.after.log, index)
+        );
+        let rule = text!("A node may reply to a request only after that request’s own entry is committed.");
+        let detail = match commit < index {
+            true => words!("Its commit index is {commit}.", commit),
+            false => words!("Another entry has replaced it."),
         };
-        Some(finding.line(reply.line))
+        Some(FaultyStep::new(step, fact, rule).detail(detail).line(reply.line))
     })
 }
 
@@ -373,5 +372,5 @@ pub(super) fn no_reply<'a>(history: &HandlerHistory<'a>, arrival: &'a HandlerCal
         return None;
     };
     (!step.after.has_timer && !step.after.has_log || history.has_time_to_act(step))
-        .then(|| FaultyStep::new(step, fact, rule).detail(history.describe_input(step)))
+        .then(|| FaultyStep::new(step, fact, rule).with_input(history))
 }

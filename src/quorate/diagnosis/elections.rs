@@ -30,7 +30,7 @@ pub(super) fn lost_term<'a>(history: &HandlerHistory<'a>, step: &'a HandlerCall)
         false => words!("{node} goes back from term {old} to term {new}.", node, old, new),
     };
     let rule = text!("The term must be stored in `node.disk` and must never decrease.");
-    Some(FaultyStep::new(step, fact, rule).detail(history.describe_input(step)))
+    Some(FaultyStep::new(step, fact, rule).with_input(history))
 }
 
 /// Finds an earlier vote by this node for another candidate in the same term. Returns that step and that candidate.
@@ -107,7 +107,7 @@ pub(super) fn second_vote<'a>(history: &HandlerHistory<'a>, step: &'a HandlerCal
                 false => text!("A node may clear its vote only when it moves to a newer term."),
             };
             FaultyStep::new(cleared, erases, rule)
-                .detail(history.describe_input(cleared))
+                .with_input(history)
                 .detail(words!("At {ms} ms, it votes for {peer} in the same term.", ms = ms(step), peer))
                 .probe(LineProbe::FirstFieldWrite(field))
         }
@@ -147,7 +147,7 @@ pub(super) fn stale_vote<'a>(history: &HandlerHistory<'a>, step: &'a HandlerCall
         return None;
     };
     let suspect = misstatements::wrong_last_entry(history, step, true).filter(|_| term >= own);
-    let finding = finding.detail(history.describe_input(step)).line(vote.line);
+    let finding = finding.with_input(history).line(vote.line);
     Some(finding.unless_misled(history, suspect))
 }
 
@@ -180,7 +180,7 @@ pub(super) fn unelected_leader<'a>(
                 text!("Only a candidate may count votes, and a newer term makes it a follower."),
             ),
         };
-        return Some(FaultyStep::new(step, fact, rule).detail(history.describe_input(step)));
+        return Some(FaultyStep::new(step, fact, rule).with_input(history));
     };
     let voters = history.peers_heard_from(campaign, step, |it, voter| {
         let is_rival = history.campaign(voter).is_some_and(|own| own.index == voter.index);

@@ -1,5 +1,6 @@
 //! A step that breaks a rule, and phrases that several checks share.
 
+use super::history::HandlerHistory;
 use crate::model::{Index, InternedText, Log, Text};
 use crate::scenario::{LocalizedText, words};
 use crate::script::replay::{HandlerCall, LineProbe, SentScriptMessage};
@@ -40,6 +41,12 @@ impl<'a> FaultyStep<'a> {
     pub(crate) fn detail(mut self, detail: impl Into<Option<LocalizedText>>) -> Self {
         self.details.extend(detail.into());
         self
+    }
+
+    /// Adds the detail that names the message or timer that the step handles.
+    pub(crate) fn with_input(self, history: &HandlerHistory<'a>) -> Self {
+        let input = history.describe_input(self.step);
+        self.detail(input)
     }
 
     pub(crate) fn line(self, line: impl Into<Option<u32>>) -> Self {

@@ -96,7 +96,7 @@ pub(super) fn removal<'a>(history: &HandlerHistory<'a>, step: &'a HandlerCall) -
     };
     let committed =
         commit.map(|it| words!("{peer} committed that entry at {ms} ms.", peer = it.node, ms = ms(it)));
-    let finding = finding.detail(committed).detail(history.describe_input(step));
+    let finding = finding.detail(committed).with_input(history);
     // A follower has to replace an entry that conflicts with its leader's, so that line is not wrong.
     let finding = if conflicts { finding } else { finding.probe(LineProbe::FirstLogWrite) };
     Some(finding.unless_misled(history, misstatements::inconsistent_append(history, step)))
@@ -151,7 +151,7 @@ pub(super) fn mismatch<'a>(history: &HandlerHistory<'a>, step: &'a HandlerCall) 
     };
     Some(
         FaultyStep::new(step, fact, rule)
-            .detail(history.describe_input(step))
+            .with_input(history)
             .line(response.map(|it| it.line))
             .probe(LineProbe::FirstLogWrite)
             .unless_misled(history, suspect),
@@ -178,7 +178,7 @@ pub(super) fn untruncated_conflict<'a>(
     let rule = text!("A follower must remove a conflicting entry and all entries that follow it.");
     Some(
         FaultyStep::new(step, fact, rule)
-            .detail(history.describe_input(step))
+            .with_input(history)
             .probe(LineProbe::FirstLogWrite)
             .unless_misled(history, misstatements::inconsistent_append(history, step)),
     )
@@ -297,11 +297,7 @@ pub(super) fn follower_commit<'a>(
         "A follower must not commit beyond the leader’s commit index, or beyond the last \
          entry that the message proves to match."
     );
-    Some(
-        FaultyStep::new(step, fact, rule)
-            .detail(history.describe_input(step))
-            .unless_misled(history, suspect),
-    )
+    Some(FaultyStep::new(step, fact, rule).with_input(history).unless_misled(history, suspect))
 }
 
 /// Detects a leader that does not commit an entry which a quorum has acknowledged.
@@ -337,11 +333,7 @@ pub(super) fn missed_commit<'a>(
          stored on more than half of the total weight, including its own."
     );
     let suspect = misstatements::understated_match_index(history, step, index);
-    Some(
-        FaultyStep::new(step, fact, rule)
-            .detail(history.describe_input(step))
-            .unless_misled(history, suspect),
-    )
+    Some(FaultyStep::new(step, fact, rule).with_input(history).unless_misled(history, suspect))
 }
 
 /// Detects a follower that never commits a stored entry, although its leader has committed it.
@@ -381,11 +373,7 @@ pub(super) fn lagging_commit<'a>(
         .rfind(|it| history.heartbeat(it).is_some())
         .and_then(withheld)
         .and_then(|_| withheld(step));
-    Some(
-        FaultyStep::new(step, fact, rule)
-            .detail(history.describe_input(step))
-            .unless_misled(history, suspect),
-    )
+    Some(FaultyStep::new(step, fact, rule).with_input(history).unless_misled(history, suspect))
 }
 
 /// Detects a follower that keeps hearing from its leader, but never catches up or never acknowledges entries.
@@ -448,7 +436,7 @@ pub(super) fn lagging_log<'a>(history: &HandlerHistory<'a>, step: &'a HandlerCal
     Some(
         FaultyStep::new(step, fact, rule)
             .detail(log_ends(step, leader))
-            .detail(history.describe_input(step))
+            .with_input(history)
             .detail(history.describe_response(step))
             .line(line)
             .unless_misled(history, suspect),

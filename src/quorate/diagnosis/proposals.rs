@@ -1,5 +1,6 @@
 //! Mistakes in deciding a single value, with or without rounds.
 
+use super::clients::request;
 use super::elections::DURABLE_VOTE;
 use super::finding::{FaultyStep, ms, quoted, short};
 use super::history::HandlerHistory;
@@ -17,11 +18,7 @@ fn is_weighted_vote(history: &HandlerHistory<'_>) -> bool {
 
 /// The value that a client proposes in a step.
 fn proposal(history: &HandlerHistory<'_>, step: &HandlerCall) -> Option<Value> {
-    if let HandlerInput::Request(command) = step.input {
-        command.op.value().filter(|_| is_weighted_vote(history))
-    } else {
-        None
-    }
+    request(step)?.op.value().filter(|_| is_weighted_vote(history))
 }
 
 /// Returns whether a message has a field that could be a round number. With rounds, a node may legitimately vote
@@ -243,7 +240,7 @@ pub(super) fn uncounted_votes<'a>(
                 "A proposer must count each vote by its weight, including its own, and show its \
                  decision once it has more than half of the total."
             );
-            FaultyStep::new(step, fact, rule).detail(history.describe_input(step))
+            FaultyStep::new(step, fact, rule).with_input(history)
         })
     })
 }
@@ -269,7 +266,7 @@ pub(super) fn unknown_decision<'a>(
                 peer,
                 value
             );
-            FaultyStep::new(notice, fact, rule).detail(history.describe_input(notice))
+            FaultyStep::new(notice, fact, rule).with_input(history)
         }
         None => FaultyStep::new(
             step,
@@ -329,6 +326,5 @@ pub(super) fn no_retry<'a>(history: &HandlerHistory<'a>, first: &'a HandlerCall)
     };
     let fact = words!("{node} has no decision for its proposal “{value}” and no timer running.", node, value);
     let sent = words!("It sends nothing after {ms} ms.", ms = ms(last));
-    (!step.after.has_timer)
-        .then(|| FaultyStep::new(step, fact, rule).detail(history.describe_input(step)).detail(sent))
+    (!step.after.has_timer).then(|| FaultyStep::new(step, fact, rule).with_input(history).detail(sent))
 }

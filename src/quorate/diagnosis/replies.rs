@@ -1,6 +1,7 @@
 //! Finds replies that are linearizable, but that an exercise forbids.
 
-use crate::model::{KeyValueLiterals, Op, Outcome, Span, Time};
+use super::clients::describe_operation;
+use crate::model::{Op, Outcome, Span, Time};
 use crate::scenario::exercises::exercise_of;
 use crate::scenario::{EventPattern, LocalizedText, Scenario, words};
 use crate::sim::{FaultKind, RecordKind, SimulatedRun};
@@ -95,15 +96,12 @@ pub fn wrong_refusal(scenario: &Scenario, run: &dyn SimulatedRun) -> Option<(Loc
         let is_wrong =
             matches!(outcome, Outcome::Refused | Outcome::Differs) && !matches!(op, Op::Cas { .. });
         is_wrong.then(|| {
-            let task = LocalizedText::each(|lang| op.verb_phrase(KeyValueLiterals::NONE, lang));
-            (
-                words!(
-                    "{node} rejected a request to {task}, but only a compare-and-set may be rejected.",
-                    node,
-                    task
-                ),
-                at,
-            )
+            let why = words!(
+                "{node} rejected a request to {task}, but only a compare-and-set may be rejected.",
+                node,
+                task = describe_operation(op)
+            );
+            (why, at)
         })
     })
 }

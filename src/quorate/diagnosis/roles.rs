@@ -52,7 +52,7 @@ pub(super) fn kept_role<'a>(history: &HandlerHistory<'a>, step: &'a HandlerCall)
     (is_kept && step.message().is_some() && history.campaign(step).is_none()).then(|| {
         let fact =
             words!("{node} moves from term {old} to term {term} and remains a candidate.", node, old, term);
-        FaultyStep::new(step, fact, NEWER_TERM).detail(history.describe_input(step))
+        FaultyStep::new(step, fact, NEWER_TERM).with_input(history)
     })
 }
 
@@ -78,7 +78,7 @@ pub(super) fn ignored_leader<'a>(
         "A candidate that hears from the leader of its own term must become a follower and restart its \
          election timeout."
     );
-    Some(FaultyStep::new(step, fact, rule).detail(history.describe_input(step)))
+    Some(FaultyStep::new(step, fact, rule).with_input(history))
 }
 
 /// Detects a former leader that sends the kind of message that it sent on its own initiative while it led.
@@ -117,7 +117,7 @@ pub(super) fn false_heartbeat<'a>(
         term = step.after.term
     );
     let rule = text!("Only a leader may send heartbeats and entries. It must stop when it steps down.");
-    Some(FaultyStep::new(step, fact, rule).detail(history.describe_input(step)).line(sent.line))
+    Some(FaultyStep::new(step, fact, rule).with_input(history).line(sent.line))
 }
 
 /// Detects a node that steps down for a vote that it is granted, or for the leader of an earlier term. In other cases,
@@ -179,7 +179,7 @@ pub(super) fn extended_timeout<'a>(
         peer = sender.node,
         term = sender.after.term
     );
-    Some(FaultyStep::new(step, fact, OLDER_TERM).detail(history.describe_input(step)))
+    Some(FaultyStep::new(step, fact, OLDER_TERM).with_input(history))
 }
 
 /// Detects a follower that restarts its election timeout only if the leader's entries match (Raft, §5.2).
@@ -203,7 +203,7 @@ pub(super) fn missed_restart<'a>(
             node = step.node,
             peer = leader.node
         );
-        FaultyStep::new(step, fact, stalls::RESTART_TIMEOUT).detail(history.describe_input(step))
+        FaultyStep::new(step, fact, stalls::RESTART_TIMEOUT).with_input(history)
     })
 }
 
@@ -215,7 +215,7 @@ pub(super) fn lost_commit<'a>(history: &HandlerHistory<'a>, step: &'a HandlerCal
     (new < old && step.after.has_log && !step.is_start() && !is_excused()).then(|| {
         let fact = words!("{node} lowers its commit index from {old} to {new}.", node, old, new);
         FaultyStep::new(step, fact, text!("The commit index must never decrease while a node is running."))
-            .detail(history.describe_input(step))
+            .with_input(history)
             .unless_misled(history, misstatements::inconsistent_append(history, step))
     })
 }

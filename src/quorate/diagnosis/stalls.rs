@@ -54,7 +54,7 @@ pub(super) fn describe_ignored_term<'a>(
         peer = sender.node,
         term = sender.after.term
     );
-    FaultyStep::new(step, fact, NEWER_TERM).detail(history.describe_input(step))
+    FaultyStep::new(step, fact, NEWER_TERM).with_input(history)
 }
 
 /// Detects a leader or candidate that steps down without seeing a newer term or a current leader.
@@ -82,7 +82,7 @@ pub(super) fn needless_step_down<'a>(
         } else {
             text!("Only a newer term, or the leader of the current term, makes a node step down.")
         };
-        FaultyStep::new(step, fact, rule).detail(history.describe_input(step))
+        FaultyStep::new(step, fact, rule).with_input(history)
     })
 }
 
@@ -114,7 +114,7 @@ pub(super) fn uncounted_votes<'a>(
                 "A candidate must count each vote by its weight, including its own, and become the \
                  leader once it has more than half of the total."
             );
-            FaultyStep::new(step, fact, rule).detail(history.describe_input(step))
+            FaultyStep::new(step, fact, rule).with_input(history)
         })
     })
 }
@@ -158,7 +158,7 @@ pub(super) fn describe_refused_vote<'a>(
         };
         let disk = || words!("After this step, `node.disk` is {disk}.", disk = short(&step.after.disk));
         FaultyStep::new(step, fact, rule)
-            .detail(history.describe_input(step))
+            .with_input(history)
             .detail(history.describe_response(step))
             .detail(log_ends(candidate, step).unwrap_or_else(disk))
             .line(history.response(step).map(|it| it.line))
@@ -189,7 +189,7 @@ pub(super) fn describe_missing_timer<'a>(
     } else {
         text!("Every follower and candidate must have an election timer running.")
     };
-    FaultyStep::new(step, fact, rule).detail(history.describe_input(step))
+    FaultyStep::new(step, fact, rule).with_input(history)
 }
 
 /// Detects an election that is triggered by a message instead of a timeout, although the current term has a winner.
@@ -209,7 +209,7 @@ pub(super) fn election_without_timeout<'a>(
             peer
         );
         let rule = text!("A node may start a new term only when its election timeout expires.");
-        FaultyStep::new(step, fact, rule).detail(history.describe_input(step))
+        FaultyStep::new(step, fact, rule).with_input(history)
     })
 }
 
@@ -226,7 +226,7 @@ pub(super) fn needless_election<'a>(
     if step.before.is_leader {
         let fact = words!("{node} starts an election, although it is the leader of term {term}.", node, term);
         let rule = text!("A leader must stop its election timer and send heartbeats instead.");
-        return Some(FaultyStep::new(step, fact, rule).detail(history.describe_input(step)));
+        return Some(FaultyStep::new(step, fact, rule).with_input(history));
     }
     let elected = *history.wins.iter().rfind(|it| it.after.term == term && it.index < step.index)?;
     let peer = elected.node;
@@ -279,10 +279,7 @@ pub(super) fn no_leader<'a>(history: &HandlerHistory<'a>, step: &'a HandlerCall)
     );
     let Some(campaign) = history.campaigns.iter().rfind(|it| history.has_time_to_act(it)) else {
         let fact = words!("{node} stays in term {term} when its timer fires.", node, term);
-        return history
-            .campaigns
-            .is_empty()
-            .then(|| FaultyStep::new(step, fact, start).detail(history.describe_input(step)));
+        return history.campaigns.is_empty().then(|| FaultyStep::new(step, fact, start).with_input(history));
     };
     if campaign.index != step.index || last.any(|it| it.after.is_leader) {
         return None;
@@ -348,9 +345,6 @@ pub(super) fn flood<'a>(history: &HandlerHistory<'a>) -> Option<FaultyStep<'a>> 
         let suspect = exchange.find_map(|it| {
             misstatements::inconsistent_append(history, it).filter(SuspectMessage::is_certain)
         });
-        FaultyStep::new(step, fact, rule)
-            .detail(history.describe_input(step))
-            .line(sent.line)
-            .unless_misled(history, suspect)
+        FaultyStep::new(step, fact, rule).with_input(history).line(sent.line).unless_misled(history, suspect)
     })
 }
