@@ -22,15 +22,16 @@ impl RunExplainer<'_> {
             .clone()
             .rfind(|round| self.proposes(round, write))
             .or(own.clone().rfind(|round| round.log_index.is_some()));
-        let messages = Vec::from_iter(replication.into_iter().flat_map(|round| reading.messages(round)));
+        let messages =
+            Vec::from_iter(replication.into_iter().flat_map(|round| reading.all.messages_of(round)));
         let is_refused = |request: &RoundMessage| {
             let mut refusals =
                 messages.iter().filter(|one| one.role == MessageRole::Refusal).filter_map(|one| one.request);
             refusals.any(|index| reading.all.messages[index].send_record == request.send_record)
         };
-        let stored = messages
-            .iter()
-            .filter(|one| one.role == MessageRole::Request && self.arrives(one) && !is_refused(one));
+        let stored = messages.iter().filter(|one| {
+            one.role == MessageRole::Request && one.has_arrived(self.cluster.trace()) && !is_refused(one)
+        });
         let holders_at = |at: Time| -> NodeSet {
             stored
                 .clone()

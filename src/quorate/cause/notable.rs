@@ -39,7 +39,7 @@ impl RunExplainer<'_> {
         });
         let round = won.max_by_key(|round| length(round))?;
         let tally = round.tally()?;
-        let votes = reading.messages(round).filter(|one| one.is_counted && one.to == tally.node);
+        let votes = reading.all.messages_of(round).filter(|one| one.is_counted && one.to == tally.node);
         let voter = votes.max_by_key(|one| one.end_record).filter(|last| last.from != tally.node)?.from;
         let has_threshold = self.scenario.quorums.is_none() && self.scenario.changes.is_empty();
         let (count, length) =
@@ -58,13 +58,10 @@ impl RunExplainer<'_> {
                 .filter(|own| own.kind == ImpairmentKind::Paused(holder))?;
             let resumed = pause.until.filter(|_| tenure.from.0 < pause.from)?;
             let again = holders.iter().find(|own| own.node == holder && own.from.0 > resumed);
-            let end = self.first_record_from(again.map_or(self.summary.end, |own| own.from.0));
+            let end = window::first_record(self.cluster, again.map_or(self.summary.end, |own| own.from.0));
             let steps = RecordFilter::of(&[]).and_rules(self.cluster.spec(), NoticeLevel::Notable).at(holder);
-            let step = self.cluster.trace().last(
-                self.first_record_from(resumed).min(end)..end,
-                &steps,
-                &mut |_, _| true,
-            )?;
+            let start = window::first_record(self.cluster, resumed).min(end);
+            let step = self.cluster.trace().last(start..end, &steps, &mut |_, _| true)?;
             Some((LocalizedText::each(|lang| self.describe_step(step, lang)), self.record_time(step)))
         })
     }
@@ -86,7 +83,7 @@ impl RunExplainer<'_> {
                         && tally.count.granted_by.and(voters).is_empty()
                 })?;
                 voters = voters.or(tally.count.granted_by);
-                last = reading.messages(round).filter_map(|one| one.end_record).fold(last, usize::max);
+                last = reading.all.messages_of(round).filter_map(|one| one.end_record).fold(last, usize::max);
                 let answers = reading.all.voter_responses(round, self.cluster).into_iter();
                 let late = answers.filter(|(_, answer, _)| *answer == VoterResponse::Late);
                 shares.push((

@@ -2,7 +2,7 @@
 
 use crate::model::picture::Layout;
 use crate::model::{Lang, Names, NodeId, NodeSet, NoticeLevel, Time};
-use crate::rounds::{Round, RoundMessage, RoundResult, Rounds};
+use crate::rounds::{Round, RoundResult, Rounds};
 use crate::scenario::{LocalizedText, Scenario};
 use crate::sim::{ActiveFaults, Fault, FaultKind, Record, RecordKind, SimulatedRun};
 use crate::verdict::{Connectivity, Impairment, RunSummary};
@@ -58,11 +58,6 @@ impl<'a> RunExplainer<'a> {
 
     pub(super) fn record_time(&self, record: usize) -> Time {
         self.record(record).at()
-    }
-
-    /// Returns the index of the first trace record at or after `at`.
-    pub(super) fn first_record_from(&self, at: Time) -> usize {
-        self.cluster.trace().records().partition_point(|record| record.at() < at)
     }
 
     /// Reads the rounds from shortly before `from` onwards. Rounds that have not ended by `until` are left open.
@@ -177,13 +172,6 @@ impl RoundsWindow<'_> {
     /// Returns the start and end times of a round.
     pub(super) fn period(&self, round: &Round) -> (Time, Time) {
         (self.run.record_time(round.start_record), self.run.record_time(self.all.last_record(round)))
-    }
-
-    pub(super) fn messages<'b>(
-        &'b self,
-        round: &'b Round,
-    ) -> impl DoubleEndedIterator<Item = &'b RoundMessage> + Clone {
-        round.messages.iter().map(|message| &self.all.messages[*message])
     }
 
     /// Returns the round that is won during the given trace event.

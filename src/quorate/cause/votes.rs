@@ -3,7 +3,7 @@
 use super::reason::{Reason, so};
 use super::run::{RoundsWindow, RunExplainer};
 use crate::model::rounds::RequiredReplies;
-use crate::model::{Lang, MessageTone, NodeId, NodeSet, NoticeLevel, Span, Time, said};
+use crate::model::{Lang, NodeId, NodeSet, NoticeLevel, Span, Time, said};
 use crate::rounds::{MessageRole, Round, RoundMessage, RoundResult, Tally, VoterResponse};
 use crate::scenario::LocalizedText;
 use crate::sim::{LossReason, RecordDetail, RecordFilter, RecordKind};
@@ -88,11 +88,6 @@ impl RunExplainer<'_> {
             LossReason::Broken => stop(to).or_else(|| stop(from)).or_else(cut),
         };
         Some(fault.map_or(Obstacle::Lost, Obstacle::Fault))
-    }
-
-    /// Returns whether a message arrives within the window from which it was read.
-    pub(super) fn arrives(&self, message: &RoundMessage) -> bool {
-        message.end_record.is_some() && message.loss_reason(self.cluster.trace()).is_none()
     }
 
     /// The time at which a message arrives, even if that is after the end of the run.
@@ -185,7 +180,7 @@ impl RoundsWindow<'_> {
             };
             so(&describe_obstacles(&missing, quorum_time.is_some(), lang), effect, lang)
         });
-        let messages = self.messages(round).map(|one| one.end_record.unwrap_or(one.send_record));
+        let messages = self.all.messages_of(round).map(|one| one.end_record.unwrap_or(one.send_record));
         let records = [round.start_record].into_iter().chain(tally.end_record).chain(refusal).chain(messages);
         let reason = Reason { adds_to_cause: true, ..run.cite(records, &faults, clause) };
         Some(Shortfall { reason, faults, is_too_slow: quorum_time.is_some() })
@@ -219,7 +214,7 @@ impl RoundsWindow<'_> {
         let (run, period) = (self.run, self.period(round));
         let is_reply =
             |message: &RoundMessage| round.has_broadcast_votes() || message.role != MessageRole::Request;
-        let own = self.messages(round).filter(|message| match is_reply(message) {
+        let own = self.all.messages_of(round).filter(|message| match is_reply(message) {
             true => (message.from, message.to) == (voter, tally.node) && message.role != MessageRole::Copy,
             false => message.to == voter,
         });
@@ -268,13 +263,13 @@ impl RoundsWindow<'_> {
 
     /// Returns the refusal of a voter that broadcasts a vote against the proposal, or for another one.
     fn dissent(&self, round: &Round, tally: &Tally, voter: NodeId) -> Option<Obstacle> {
-        let mut votes = self.messages(round).filter(|one| {
+        let mut votes = self.all.messages_of(round).filter(|one| {
             round.has_broadcast_votes() && self.run.record_time(one.send_record) <= self.period(round).1
         });
         let counted =
             votes.clone().find(|one| tally.count.granted_by.contains(one.from)).map(|one| one.contents);
         let vote = votes.find(|one| one.from == voter)?;
-        if self.run.cluster.spec().messages[usize::from(vote.contents.code)].tone == MessageTone::No {
+        if vote.says_no(self.run.cluster.spec()) {
             return Some(Obstacle::Refused(self.run.rule_record_that_sent(vote)));
         }
         (counted?.code == vote.contents.code && counted?.args != vote.contents.args)

@@ -2,7 +2,7 @@
 
 use super::declarations::NamedArgs;
 use super::{MessageRole, Round, RoundMessage, Rounds};
-use crate::model::{MessageTone, NodeId, NodeSet};
+use crate::model::{NodeId, NodeSet};
 use crate::sim::{LossReason, SimulatedRun};
 
 /// How a voter responded in a round, or why no response arrived.
@@ -67,7 +67,7 @@ impl Rounds {
         let mut has_request = NodeSet::EMPTY;
         let is_vote = round.has_broadcast_votes();
         let receiver = tally.map(|tally| tally.node).or(round.requester());
-        for message in round.messages.iter().map(|message| &self.messages[*message]) {
+        for message in self.messages_of(round) {
             let is_reply = is_vote || message.role != MessageRole::Request;
             if message.role == MessageRole::Copy
                 || is_reply && receiver.is_some_and(|node| node != message.to)
@@ -75,8 +75,6 @@ impl Rounds {
                 continue;
             }
             let voter = if is_reply { message.from } else { message.to };
-            let says_no =
-                || is_vote && spec.messages[usize::from(message.contents.code)].tone == MessageTone::No;
             let answer = match (message.loss_reason(trace), message.end_record) {
                 (Some(loss), _) => VoterResponse::from_loss(loss),
                 (None, None) => {
@@ -86,7 +84,9 @@ impl Rounds {
                     }
                     VoterResponse::Waiting
                 }
-                _ if message.role == MessageRole::Refusal || says_no() => VoterResponse::No,
+                _ if message.role == MessageRole::Refusal || is_vote && message.says_no(spec) => {
+                    VoterResponse::No
+                }
                 _ if tally.is_none() => VoterResponse::Yes,
                 (None, Some(arrival)) if is_reply && arrival > end && acknowledges(message, round, run) => {
                     VoterResponse::Late

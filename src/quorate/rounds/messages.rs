@@ -295,8 +295,7 @@ impl RoundReader<'_> {
     }
 
     fn sequence_number(&self, message: Fact) -> Option<u32> {
-        let names = self.spec.messages.get(usize::from(message.code))?.args;
-        names.iter().zip(message.args).find(|((name, _), _)| *name == "seq").map(|(_, number)| number)
+        NamedArgs::from_message(self.spec, message).get("seq")
     }
 
     /// Reads a message that belongs to no declared kind of round.

@@ -37,7 +37,7 @@ pub use count::VoteCount;
 pub(crate) use declarations::{message_arg, rule_arg};
 
 use crate::model::rounds::RoundKind;
-use crate::model::{Fact, NodeId, NodeSet};
+use crate::model::{Fact, MessageTone, NodeId, NodeSet, Spec};
 use crate::sim::{LossReason, RecordDetail, SimulatedRun, Trace};
 use std::ops::Range;
 
@@ -167,6 +167,16 @@ pub enum MessageRole {
 }
 
 impl RoundMessage {
+    /// Returns whether the message arrives within the records from which it was read.
+    pub(crate) fn has_arrived(&self, trace: &Trace) -> bool {
+        self.end_record.is_some() && self.loss_reason(trace).is_none()
+    }
+
+    /// Returns whether the protocol declares the message as a refusal or a vote for nil.
+    pub(crate) fn says_no(&self, spec: &Spec) -> bool {
+        spec.messages.get(usize::from(self.contents.code)).is_some_and(|word| word.tone == MessageTone::No)
+    }
+
     /// Returns why the message was lost, or `None` if it arrived or is in flight.
     #[must_use]
     pub(crate) fn loss_reason(&self, trace: &Trace) -> Option<LossReason> {
@@ -236,14 +246,20 @@ impl Rounds {
         reader.read(records, skippable)
     }
 
+    pub(crate) fn messages_of<'a>(
+        &'a self,
+        round: &'a Round,
+    ) -> impl DoubleEndedIterator<Item = &'a RoundMessage> + Clone {
+        round.messages.iter().map(|message| &self.messages[*message])
+    }
+
     /// Returns the index of a round's last trace record, which is its result or, if it has no tally, its last message.
     #[must_use]
     pub fn last_record(&self, round: &Round) -> usize {
         if let Some(tally) = round.tally() {
             return tally.end_record.unwrap_or(self.records.end - 1);
         }
-        let messages = round.messages.iter().map(|message| &self.messages[*message]);
-        messages
+        self.messages_of(round)
             .map(|message| message.end_record.unwrap_or(message.send_record))
             .fold(round.start_record, usize::max)
     }

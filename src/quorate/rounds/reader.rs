@@ -54,30 +54,19 @@ pub(super) struct RoundReader<'a> {
 impl<'a> RoundReader<'a> {
     pub(super) fn new(run: &'a dyn SimulatedRun) -> Self {
         let (trace, spec, count) = (run.trace(), run.spec(), run.rule().nodes());
-        let found_rounds = Rounds { crashes: vec![Vec::new(); count], ..Rounds::default() };
-        let (
-            nodes,
-            all_to_all_rounds,
-            message_by_send_record,
-            event,
-            event_records,
-            answered_requests,
-            write_paths_read,
-        ) = Default::default();
-        let declarations = RoundDeclarations::from_spec(spec);
         Self {
             run,
             trace,
             spec,
-            declarations,
-            found_rounds,
-            nodes,
-            all_to_all_rounds,
-            message_by_send_record,
-            event,
-            event_records,
-            answered_requests,
-            write_paths_read,
+            declarations: RoundDeclarations::from_spec(spec),
+            found_rounds: Rounds { crashes: vec![Vec::new(); count], ..Rounds::default() },
+            nodes: Vec::new(),
+            all_to_all_rounds: VecDeque::new(),
+            message_by_send_record: BTreeMap::new(),
+            event: 0,
+            event_records: 0..0,
+            answered_requests: Vec::new(),
+            write_paths_read: 0,
         }
     }
 
@@ -223,19 +212,17 @@ impl<'a> RoundReader<'a> {
         start_record: usize,
         key: RoundKeyValues,
     ) -> usize {
-        let (opening_rule, request, log_index, messages, tallies) = Default::default();
-        let (requesters, last_broadcast) = (NodeSet::EMPTY, (0, NodeSet::EMPTY));
         self.found_rounds.rounds.push(Round {
             kind,
-            requesters,
+            requesters: NodeSet::EMPTY,
             start_record,
-            opening_rule,
-            request,
-            log_index,
-            messages,
-            tallies,
+            opening_rule: None,
+            request: None,
+            log_index: None,
+            messages: Vec::new(),
+            tallies: Vec::new(),
             key,
-            last_broadcast,
+            last_broadcast: (0, NodeSet::EMPTY),
         });
         self.found_rounds.rounds.len() - 1
     }

@@ -4,7 +4,7 @@ use super::declarations::{NamedArgs, RuleEffect, keys_match};
 use super::reader::{RECENT_ROUNDS_MAX, RoleState, RoundReader, push_bounded};
 use super::{MessageRole, RoundKeyValues, RoundMessage, RoundResult, Tally, VoteCount};
 use crate::model::rounds::{RequiredReplies, RoundEndCondition, RoundKind};
-use crate::model::{Fact, MessageTone, NodeId, NodeSet};
+use crate::model::{Fact, NodeId, NodeSet};
 
 impl RoundReader<'_> {
     pub(super) fn on_rule(&mut self, place: usize, node: NodeId, rule: Fact) {
@@ -16,10 +16,8 @@ impl RoundReader<'_> {
             match act {
                 RuleEffect::OpensRound => {
                     let round = self.open_round(kind, node, place, facts.round_key(kind));
-                    (
-                        self.found_rounds.rounds[round].opening_rule,
-                        self.found_rounds.rounds[round].log_index,
-                    ) = (Some(rule), facts.log_index(kind));
+                    let own = &mut self.found_rounds.rounds[round];
+                    (own.opening_rule, own.log_index) = (Some(rule), facts.log_index(kind));
                     if kind.required_replies == RequiredReplies::WritePath && !self.waits_for_replicas(node) {
                         self.drop_tally(round, node);
                     }
@@ -191,14 +189,9 @@ impl RoundReader<'_> {
             self.declarations.message_roles(message.contents).iter().any(|(own, _)| std::ptr::eq(*own, kind));
         let is_counted = self.event_rules().any(|rule| self.is_vote_counting_rule(rule, kind));
         let is_vote = if kind.granting_replies.is_empty() {
-            let is_nil = self
-                .spec
-                .messages
-                .get(usize::from(message.contents.code))
-                .is_some_and(|word| word.tone == MessageTone::No);
             // A message of another kind, such as a pre-prepare, is a vote only if a rule counts it.
             let is_vote = message.round == Some(round) || !is_own_kind && is_counted;
-            is_vote && !is_nil
+            is_vote && !message.says_no(self.spec)
         } else {
             // A flaw may make a node count a refusal.
             let is_grant = |(own, part): &(&RoundKind, MessageRole)| {
@@ -245,8 +238,7 @@ impl RoundReader<'_> {
             (message.role, message.to, rule.identity(message.from))
                 == (MessageRole::Refusal, node, rule.identity(voter))
                 && message.from != voter
-                && message.end_record.is_some()
-                && message.loss_reason(self.trace).is_none()
+                && message.has_arrived(self.trace)
         };
         match counting.get("weight") {
             Some(reported) => {
@@ -254,7 +246,7 @@ impl RoundReader<'_> {
             }
             None => {
                 !kind.round_failed_rules.is_empty()
-                    && own.messages.iter().any(|id| is_twins_refusal(&self.found_rounds.messages[*id]))
+                    && self.found_rounds.messages_of(own).any(is_twins_refusal)
             }
         }
     }
@@ -400,10 +392,9 @@ impl RoundReader<'_> {
             || result == RoundResult::Won && before.is_some_and(|before| before != result)
         {
             let open = &mut self.nodes[node.index()].open_rounds;
-            open.iter()
-                .position(|other| *other == round)
-                .into_iter()
-                .for_each(|place| _ = open.remove(place));
+            if let Some(index) = open.iter().position(|other| *other == round) {
+                open.remove(index);
+            }
             self.finalize_tally(round, node, result, Some(place));
         }
     }
