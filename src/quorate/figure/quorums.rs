@@ -59,28 +59,17 @@ impl<'a> QuorumPicture<'a> {
         }
         let (tone, label, verdict) = self.describe_quorum_status(left);
         let sentence = words!("{count}: {verdict}", count = self.describe_survivor_count(left), verdict);
-        Some(if left.allows_disjoint_quorums(self.run.spec()) {
-            self.make_statement(
-                Tone::Bad,
-                words!("no overlap"),
-                &words!("{sentence}. Two quorums can miss each other", sentence),
-            )
+        let (tone, label, sentence) = if left.allows_disjoint_quorums(self.run.spec()) {
+            (Tone::Bad, words!("no overlap"), words!("{sentence}. Two quorums can miss each other", sentence))
         } else if let Some(risk) = self.describe_stale_reads() {
-            let tone = tone.max(Tone::Warn);
-            self.make_statement(
-                tone,
-                words!("no overlap"),
-                &words!("{sentence}. Also, {risk}", sentence, risk),
-            )
+            (tone.max(Tone::Warn), words!("no overlap"), words!("{sentence}. Also, {risk}", sentence, risk))
         } else if self.can_fork() {
-            self.make_statement(
-                Tone::Bad,
-                words!("can fork"),
-                &words!("{sentence}. Two quorums may share no honest node", sentence),
-            )
+            let sentence = words!("{sentence}. Two quorums may share no honest node", sentence);
+            (Tone::Bad, words!("can fork"), sentence)
         } else {
-            self.make_statement(tone, label, &sentence)
-        })
+            (tone, label, sentence)
+        };
+        Some(self.make_statement(tone, label, &sentence))
     }
 
     /// Warns if read and write quorums need not overlap, in a store that allows this.

@@ -142,9 +142,7 @@ impl<'a> Connectivity<'a> {
 
     fn update_reach(&mut self) {
         let reach = Reachability::new(self.run.plan(), &self.faults);
-        NodeId::all(self.nodes.len())
-            .zip(&mut self.nodes)
-            .for_each(|(id, node)| node.reachable = reach.connected_peers(id));
+        self.nodes.iter_mut().for_each(|node| node.reachable = reach.connected_peers(node.id));
     }
 
     /// Returns why no node in a shard could acknowledge a write, or `None` if some node could.
@@ -332,10 +330,9 @@ impl<'a> Connectivity<'a> {
             true => node.is_leader && self.leader_write_blocker(node).is_none(),
             false => self.write_blocker(node, node.reachable, u8::MAX).is_none(),
         };
-        let nodes = NodeId::all(self.nodes.len()).zip(&self.nodes);
-        let up = nodes.filter(|(_, node)| node.path.is_server && !node.reachable.is_empty());
-        let servers: NodeSet = up.clone().map(|(id, _)| id).collect();
-        up.filter(|(_, node)| can_write(node)).map(|(id, node)| (id, node.reachable.and(servers))).collect()
+        let up = self.nodes.iter().filter(|node| node.path.is_server && !node.reachable.is_empty());
+        let servers: NodeSet = up.clone().map(|node| node.id).collect();
+        up.filter(|node| can_write(node)).map(|node| (node.id, node.reachable.and(servers))).collect()
     }
 
     /// Returns the servers that can reach a writable node in every shard.

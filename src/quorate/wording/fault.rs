@@ -9,7 +9,7 @@
 //! | The narrator's sentence | S1 restarts from the state on its disk. | `announce` |
 
 use super::listed_with_and;
-use super::phrases::{node_set_or_count, other_receivers, senders_and_receivers};
+use super::phrases::{capitalised, node_set_or_count, other_receivers, senders_and_receivers};
 use crate::model::{Lang, NodeId, NodeSet, Text, said};
 use crate::sim::{Fault, FaultKind, Record, RecordDetail, Shutdown, SimulatedRun};
 use crate::verdict::{ImpairmentKind, link_ends};
@@ -153,13 +153,7 @@ pub fn title(kind: &FaultKind, nodes: usize, lang: Lang) -> String {
         | FaultKind::Cut { .. }
         | FaultKind::Slow { .. }
         | FaultKind::Loss { .. }
-        | FaultKind::Jump { .. } => {
-            let word = label(kind, nodes, lang);
-            let mut letters = word.chars();
-            letters.next().map_or_else(String::new, |first| {
-                format!("{}{}", first.to_ascii_uppercase(), letters.as_str())
-            })
-        }
+        | FaultKind::Jump { .. } => capitalised(label(kind, nodes, lang)),
     }
 }
 

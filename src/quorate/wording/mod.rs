@@ -30,6 +30,8 @@ pub(crate) use comparison::{SAME_OUTCOME, describe_difference};
 pub use field::field_label;
 pub(crate) use outcome::lost_writes;
 pub use outcome::request;
-pub(crate) use phrases::{as_clause, duration, join_clauses, listed, ms, sentence, source, values};
+pub(crate) use phrases::{
+    as_clause, capitalised, duration, join_clauses, listed, ms, sentence, source, values,
+};
 pub use phrases::{first_sentence, listed_with_and};
 pub use table::ChangeRow;

@@ -9,10 +9,14 @@ const ENDPOINTS_MAX: usize = 6;
 /// The most nodes that any other sentence names.
 const NAMED_NODES_MAX: usize = 7;
 
+pub(crate) fn capitalised(mut text: String) -> String {
+    text.get_mut(..1).into_iter().for_each(str::make_ascii_uppercase);
+    text
+}
+
 /// Turns a clause into a sentence.
-pub(crate) fn sentence(mut clause: String, lang: Lang) -> String {
-    clause.get_mut(..1).into_iter().for_each(str::make_ascii_uppercase);
-    clause + lang.marks().stop
+pub(crate) fn sentence(clause: String, lang: Lang) -> String {
+    capitalised(clause) + lang.marks().stop
 }
 
 /// Turns a sentence into a clause. A sentence that starts with a node ID or an abbreviation keeps its capital.
