@@ -46,28 +46,11 @@ pub(crate) fn arrows(records: &[Record], spec: &Spec, lanes: &Lanes, out: &mut V
         return;
     }
     for record in window {
-        let lost = match record.kind {
-            RecordKind::Arrive if record.node != record.peer => false,
-            RecordKind::Vanish => true,
-            RecordKind::Arrive
-            | RecordKind::Send
-            | RecordKind::Timer
-            | RecordKind::Because
-            | RecordKind::Role
-            | RecordKind::Decide
-            | RecordKind::Written
-            | RecordKind::Boot
-            | RecordKind::Crash
-            | RecordKind::Pause
-            | RecordKind::Resume
-            | RecordKind::Level
-            | RecordKind::Fault
-            | RecordKind::Call
-            | RecordKind::Return
-            | RecordKind::Unheard
-            | RecordKind::Hand
-            | RecordKind::Change => continue,
-        };
+        let lost = record.kind == RecordKind::Vanish;
+        let is_delivered = record.kind == RecordKind::Arrive && record.node != record.peer;
+        if !lost && !is_delivered {
+            continue;
+        }
         let Some(sent) = record.sent().and_then(|sent| records.get(sent)) else { continue };
         let Some(message) = sent.sends() else { continue };
         if sent.at() > lanes.end() {

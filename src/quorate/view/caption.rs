@@ -215,8 +215,7 @@ fn pending_quorum_caption(
     let rule = frame.nodes.get(tally.gatherer.index()).and_then(|node| node.rule.as_ref()).unwrap_or(rule);
     let QuorumTally { gatherer, weight, threshold, .. } = tally;
     let epoch = names::epoch(spec, tally.epoch, lang);
-    let phase = spec.phases.get(tally.phase).map_or("", |phase| phase.name.get(lang));
-    let phase = names::mid_sentence_case(phase);
+    let phase = names::phase(spec, tally.phase, lang);
     let mut text = said!(
         lang,
         "{gatherer} has {weight} of the {threshold} votes needed to {phase} ({epoch}).",
@@ -226,38 +225,35 @@ fn pending_quorum_caption(
         phase,
         epoch
     );
-    if tally.total < *threshold {
-        let total = tally.total;
-        text.push_str(lang.marks().space);
-        text.push_str(&said!(
+    let outlook = if tally.total < *threshold {
+        Some(said!(
             lang,
             "It can never reach a quorum because the cluster has only {total} votes in total.",
-            total
-        ));
+            total = tally.total
+        ))
     } else if let voters @ [_, ..] = tally.deciding_voters(rule) {
-        let (from, is_one) = (names::nodes_or_count(voters, lang), voters.len() == 1);
-        text.push_str(lang.marks().space);
-        text.push_str(&if is_one {
-            said!(lang, "The vote in flight from {from} will complete the quorum.", from)
-        } else {
-            said!(lang, "The votes in flight from {from} will complete the quorum.", from)
-        });
+        let from = names::nodes_or_count(voters, lang);
+        Some(match voters.len() {
+            1 => said!(lang, "The vote in flight from {from} will complete the quorum.", from),
+            _ => said!(lang, "The votes in flight from {from} will complete the quorum.", from),
+        })
     } else if tally.possible < *threshold {
-        let possible = tally.possible;
-        text.push_str(lang.marks().space);
-        text.push_str(&said!(
+        Some(said!(
             lang,
             "It can get at most {possible} votes because the other nodes have refused or are unreachable.",
-            possible
-        ));
-    } else if !tally.coming.is_empty() {
-        let coming = names::nodes_or_count(&tally.coming, lang);
-        text.push_str(lang.marks().space);
-        text.push_str(&said!(
-            lang,
-            "Even with the votes in flight from {coming}, it will still be short of a quorum.",
-            coming
-        ));
+            possible = tally.possible
+        ))
+    } else {
+        (!tally.coming.is_empty()).then(|| {
+            said!(
+                lang,
+                "Even with the votes in flight from {coming}, it will still be short of a quorum.",
+                coming = names::nodes_or_count(&tally.coming, lang)
+            )
+        })
+    };
+    if let Some(outlook) = outlook {
+        text = text + lang.marks().space + &outlook;
     }
     let list = |set: crate::model::NodeSet| {
         if set.len() <= 8 { names::nodes(set.iter(), lang) } else { set.len().to_string() }
@@ -276,11 +272,7 @@ fn pending_quorum_caption(
 /// Progress of a quorum in brief: `S3 has 4 of 5 votes needed to commit`.
 fn format_quorum_progress(tally: &QuorumTally, spec: &Spec, lang: Lang) -> String {
     let QuorumTally { gatherer, weight, threshold, .. } = tally;
-    let phase = spec
-        .phases
-        .get(tally.phase)
-        .map(|phase| names::mid_sentence_case(phase.name.get(lang)))
-        .unwrap_or_default();
+    let phase = names::phase(spec, tally.phase, lang);
     said!(
         lang,
         "{gatherer} has {weight} of {threshold} votes needed to {phase}",

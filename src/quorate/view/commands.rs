@@ -4,7 +4,8 @@
 //! rules back to the client request.
 
 use crate::model::late::{FunctionTable, LazyTable};
-use crate::model::{ClientId, Fact, Lang, Op, RequestId, RuleSpec};
+use crate::model::{ClientId, Lang, Op, RequestId};
+use crate::rounds::rule_arg;
 use crate::sim::{Record, RecordFilter, RecordKind, SimulatedRun};
 
 /// The maximum number of ballots to follow when tracing a command back to its request.
@@ -23,10 +24,6 @@ static LAZY_COMMAND_LOOKUP: LazyTable<LazyCommandLookup> = LazyTable::empty();
 
 pub(crate) fn register_command_lookup() {
     LAZY_COMMAND_LOOKUP.register();
-}
-
-fn rule_argument(word: &RuleSpec, rule: Fact, name: &str) -> Option<u32> {
-    word.args.iter().zip(rule.args).find(|((own, _), _)| *own == name).map(|(_, value)| value)
 }
 
 /// Describes the rule in a record, or returns `None` if the record is not a rule.
@@ -48,7 +45,7 @@ fn look_up_unrecorded_commands(record: &Record, run: &dyn SimulatedRun) -> Comma
 }
 
 fn record_argument(record: &Record, name: &str, run: &dyn SimulatedRun) -> Option<u32> {
-    rule_argument(run.spec().rules.get(usize::from(record.rule()?.code))?, record.rule()?, name)
+    rule_arg(run.spec(), record.rule()?, name).map(|(_, value)| value)
 }
 
 /// Returns the command in the slot that the record's rule refers to.

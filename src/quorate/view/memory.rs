@@ -1,6 +1,6 @@
 //! Shows each replicated register as a single shared-memory cell that would have given clients the same replies.
 
-use super::operations::{describe_pending_operation, pending_operation_label};
+use super::operations::{OperationState, describe_operation, pending_operation_label};
 use crate::model::{Key, KeyValueLiterals, Lang, Op, Outcome, RequestId, Time, Value};
 use crate::sim::Operation;
 
@@ -83,8 +83,8 @@ pub fn memory_cells(
             cell.left_out += 1;
             continue;
         }
-        let (label, name) =
-            (pending_operation_label(literals, invoked), describe_pending_operation(literals, invoked, lang));
+        let label = pending_operation_label(literals, invoked);
+        let name = describe_operation(literals, invoked, OperationState::Waiting, None, lang);
         cell.around.insert(0, MemoryOp { place, label, name, took: point(place).filter(|at| *at <= now) });
     }
     if let Some((place, at)) = linearization.stuck

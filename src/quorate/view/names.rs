@@ -125,6 +125,11 @@ pub(crate) fn quorum(tally: &QuorumTally, is_count_stated: bool, lang: Lang) -> 
     text + lang.marks().space + &next
 }
 
+/// Returns the name of a phase for use inside a sentence.
+pub(crate) fn phase(spec: &Spec, phase: usize, lang: Lang) -> String {
+    mid_sentence_case(spec.phases.get(phase).map_or("", |word| word.name.get(lang)))
+}
+
 /// The weights of a rule, in the order of the nodes: `3 2 1 1 1`.
 #[must_use]
 pub(crate) fn weights(rule: &Rule) -> String {

@@ -242,14 +242,6 @@ pub(super) fn pending_operation_label(literals: &KeyValueLiterals, operation: &O
     format!("c{} {}", operation.command.request.client.0 + 1, literals.format_op(operation.command.op))
 }
 
-pub(super) fn describe_pending_operation(
-    literals: &KeyValueLiterals,
-    operation: &Operation,
-    lang: Lang,
-) -> String {
-    describe_operation(literals, operation, OperationState::Waiting, None, lang)
-}
-
 fn operation_label(literals: &KeyValueLiterals, operation: &Operation, state: OperationState) -> String {
     let op = literals.format_op(operation.command.op);
     match (state, operation.returned) {
@@ -260,7 +252,7 @@ fn operation_label(literals: &KeyValueLiterals, operation: &Operation, state: Op
     }
 }
 
-fn describe_operation(
+pub(super) fn describe_operation(
     literals: &KeyValueLiterals,
     operation: &Operation,
     state: OperationState,

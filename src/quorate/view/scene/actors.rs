@@ -2,6 +2,7 @@
 
 use super::super::{HUES, names};
 use super::DETAILED_NODES_MAX;
+use super::quorums::is_client;
 use super::wording::{FormattedChip, SceneFormatter};
 use crate::model::picture::{Card, Chip, Layout, LogDisplay, NodeShape};
 use crate::model::{ArgKind, DEFAULT_PRIORITY, Lang, NodeId, RoleSpec, Text, Time, said};
@@ -172,12 +173,7 @@ pub(super) fn move_epoch_into_circle(
 pub(crate) fn counting_hue(words: &SceneFormatter, frame: &Frame, node: NodeId) -> u8 {
     let own = &frame.nodes[node.index()];
     // Clients count their epochs separately.
-    match words
-        .layout
-        .groups
-        .iter()
-        .any(|group| group.body == NodeShape::Client && group.nodes.contains(node))
-    {
+    match is_client(words, node) {
         true => super::super::hue(ArgKind::Number, u32::from(node.0)),
         false => rival_hue(words, frame, own).unwrap_or(words.epoch_hue(own.epoch).max(1)),
     }

@@ -86,6 +86,12 @@ pub(crate) enum SceneLogCell {
     Entry(FormattedChip, String),
 }
 
+impl SceneLogCell {
+    pub(crate) const fn chip(&self) -> Option<&FormattedChip> {
+        if let Self::Entry(chip, _) = self { Some(chip) } else { None }
+    }
+}
+
 pub(super) fn build_side_panel(words: &SceneFormatter, frame: &Frame) -> SceneSidePanel {
     let ungrouped = words.layout.groups.iter().filter(|group| group.frame != Framed::Replicated);
     let ungrouped = ungrouped.fold(NodeSet::EMPTY, |nodes, group| nodes.or(group.nodes));
@@ -280,10 +286,7 @@ pub(super) fn add_log_tails(words: &SceneFormatter, frame: &Frame, scene: &mut s
             .then(|| log_table(words, frame, NodeSet::only(row.node)))
             .flatten();
         let row = own.as_ref().and_then(|own| own.rows.first()).unwrap_or(row);
-        let tags = row
-            .slots
-            .iter()
-            .filter_map(|slot| if let SceneLogCell::Entry(tag, _) = slot { Some(tag) } else { None });
+        let tags = row.slots.iter().filter_map(SceneLogCell::chip);
         let mut tags: Vec<FormattedChip> = tags.filter(|tag| tag.text != EMPTY_SYMBOL).cloned().collect();
         tags.drain(..tags.len().saturating_sub(LOG_TAIL_ENTRIES_MAX));
         if own.is_some() && words.layout.has_external_promotion {

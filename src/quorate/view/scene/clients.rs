@@ -166,28 +166,16 @@ pub(crate) fn client_of(record: &Record) -> Option<ClientId> {
 fn client_message(words: &SceneFormatter, record: &Record, id: ClientId) -> Option<SceneClientMessage> {
     client_of(record).filter(|client| *client == id)?;
     let (at, node, detail) = (record.at(), record.node, record.detail());
-    if let RecordDetail::Call { command, .. } | RecordDetail::LostRequest { command, .. } = detail {
-        let is_lost = record.kind == RecordKind::Unheard;
-        Some(SceneClientMessage {
-            at,
-            node,
-            text: words.request_label(command.op),
-            is_reply: false,
-            is_lost,
-            is_violation: false,
-        })
+    let is_unheard = record.kind == RecordKind::Unheard;
+    let (text, is_reply, is_lost) = if let RecordDetail::Call { command, .. }
+    | RecordDetail::LostRequest { command, .. } = detail
+    {
+        (words.request_label(command.op), false, is_unheard)
     } else if let RecordDetail::Return { outcome, .. } | RecordDetail::LostAnswer { outcome, .. } = detail {
         // A client that times out has not received a message.
-        let is_lost = record.kind == RecordKind::Unheard || outcome == Outcome::Unknown;
-        Some(SceneClientMessage {
-            at,
-            node,
-            text: words.reply_label(outcome),
-            is_reply: true,
-            is_lost,
-            is_violation: false,
-        })
+        (words.reply_label(outcome), true, is_unheard || outcome == Outcome::Unknown)
     } else {
-        None
-    }
+        return None;
+    };
+    Some(SceneClientMessage { at, node, text, is_reply, is_lost, is_violation: false })
 }

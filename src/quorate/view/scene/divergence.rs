@@ -30,18 +30,13 @@ pub(super) fn mark_diverged_entries(words: &SceneFormatter, frame: &Frame, scene
         }
         let hue = words.epoch_hue(own.term.0);
         let [own, other] = [own, other].map(|entry| words.entry_label(row.node, index, entry.command));
-        caption.get_or_insert(SceneQuorum {
-            members: NodeSet::only(row.node),
-            hue,
-            title: said!(lang, "log has diverged"),
-            detail: if own == other {
-                said!(lang, "has {own} from another epoch", own)
-            } else {
-                said!(lang, "has {own}, not {other}", own, other)
-            },
-            is_complete: true,
-            slot: None,
-        });
+        let detail = if own == other {
+            said!(lang, "has {own} from another epoch", own)
+        } else {
+            said!(lang, "has {own}, not {other}", own, other)
+        };
+        let title = said!(lang, "log has diverged");
+        caption.get_or_insert(SceneQuorum::new(NodeSet::only(row.node), hue, title, detail));
     }
     if let Some(caption) = caption {
         table.legend_items =

@@ -225,9 +225,7 @@ fn hide_noop_entries(table: &mut SceneLogTable, quorums: &mut SceneQuorums) {
     let is_whole = table.first_index == 1
         && slots().all(|slot| matches!(slot, SceneLogCell::Entry(..) | SceneLogCell::Empty));
     let values = |slots: &[SceneLogCell]| {
-        let text = |slot: &SceneLogCell| {
-            if let SceneLogCell::Entry(tag, _) = slot { Some(tag.text.clone()) } else { None }
-        };
+        let text = |slot: &SceneLogCell| slot.chip().map(|tag| tag.text.clone());
         Vec::from_iter(slots.iter().map_while(text).enumerate().filter(|(_, text)| text != EMPTY_SYMBOL))
     };
     let logs = Vec::from_iter(table.rows.iter().map(|row| values(&row.slots)));

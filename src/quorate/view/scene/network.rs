@@ -208,13 +208,9 @@ pub(super) fn visible_links(
                     links.push(SceneLink { from, to, state: there, is_bidirectional: true })
                 }
                 (there, back) => {
-                    links.extend(there.map(|state| SceneLink { from, to, state, is_bidirectional: false }));
-                    links.extend(back.map(|state| SceneLink {
-                        from: to,
-                        to: from,
-                        state,
-                        is_bidirectional: false,
-                    }));
+                    let one_way = |from, to, state| SceneLink { from, to, state, is_bidirectional: false };
+                    links.extend(there.map(|state| one_way(from, to, state)));
+                    links.extend(back.map(|state| one_way(to, from, state)));
                 }
             }
         }

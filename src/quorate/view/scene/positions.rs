@@ -6,7 +6,7 @@
 //! `www/first.js` duplicates this layout for the playground's initial diagram.
 
 use super::aside::SceneSidePanel;
-use super::geometry::{FONT_SIZE_MIN, Point, Rect, estimate_text_width};
+use super::geometry::{FONT_SIZE_MIN, Point, Rect, direction, estimate_text_width};
 use super::pattern::{self, Vec2};
 use super::{DETAILED_NODES_MAX, LAZY_BUILDERS, Scene, SceneGroup};
 use crate::model::picture::{GroupArrangement as Pattern, GroupFrame, NodeShape};
@@ -762,6 +762,12 @@ impl ScenePositions {
 
     pub(crate) fn node_bounds(&self, node: NodeId) -> Rect {
         self.node_shapes.get(node.index()).map(|(body, _)| *body).unwrap_or_default()
+    }
+
+    /// Returns the point of a node's outline that faces another node.
+    pub(crate) fn edge_towards(&self, from: NodeId, to: NodeId) -> Point {
+        let body = self.node_bounds(from);
+        body.edge_point(direction(body.centre(), self.node_bounds(to).centre()), self.is_round(from))
     }
 
     /// Whether a node is a circle.

@@ -354,17 +354,8 @@ fn show_example_quorums(
         out.notes.push((note, None));
     }
     let tightest = least_overlapping_pair(words, rule, up, is_figure);
-    let alone = || {
-        (0..rule.phases())
-            .filter_map(|phase| {
-                Some((
-                    phase,
-                    minimal_quorum(rule, phase, up, up.iter().collect::<Vec<_>>().into_iter().rev())?,
-                ))
-            })
-            .take(2)
-            .collect()
-    };
+    let of_phase = |phase| Some((phase, lowest_quorum(rule, phase, up)?));
+    let alone = || (0..rule.phases()).filter_map(of_phase).take(2).collect();
     let shown: Vec<(usize, NodeSet)> = tightest.map_or_else(alone, Vec::from);
     for ((phase, members), hue) in shown.into_iter().zip(1..) {
         let is_nameless =
@@ -375,14 +366,7 @@ fn show_example_quorums(
             (false, _) if is_figure => said!(lang, "quorum to {phase}", phase = words.phase_name(phase)),
             (false, _) => said!(lang, "can {phase}", phase = words.phase_name(phase)),
         };
-        out.shown.push(SceneQuorum {
-            members,
-            hue,
-            title,
-            detail: format_vote_share(words, rule, phase, members),
-            is_complete: true,
-            slot: None,
-        });
+        out.shown.push(SceneQuorum::new(members, hue, title, format_vote_share(words, rule, phase, members)));
     }
     if let Some([(_, one), (_, other)]) = tightest {
         out.overlap = out.overlap.or(one.and(other));
@@ -400,7 +384,7 @@ fn least_overlapping_pair(
     let pair = |(a, b): (usize, usize)| {
         let is_up = |(one, other): &(NodeSet, NodeSet)| one.or(*other).minus(up).is_empty();
         let near = || {
-            let one = minimal_quorum(rule, a, up, up.iter().collect::<Vec<_>>().into_iter().rev())?;
+            let one = lowest_quorum(rule, a, up)?;
             Some((one, minimal_quorum(rule, b, up, one.iter().chain(up.minus(one).iter()))?))
         };
         // A figure keeps its nodes in order if it can.
@@ -416,6 +400,11 @@ fn least_overlapping_pair(
     let pairs = pairs.chain(is_implied.then(|| (0, rule.phases() - 1)));
     // If the overlaps are equal, a pair from two different phases is more informative.
     pairs.filter_map(pair).min_by_key(|[(a, one), (b, other)]| (one.and(*other).len(), a == b))
+}
+
+/// Returns a minimal quorum among `nodes` that prefers the lowest IDs.
+fn lowest_quorum(rule: &Rule, phase: usize, nodes: NodeSet) -> Option<NodeSet> {
+    minimal_quorum(rule, phase, nodes, Vec::from_iter(nodes.iter()).into_iter().rev())
 }
 
 /// Returns a minimal quorum within `nodes`. It removes nodes in the given order as long as the rest still form a

@@ -236,14 +236,9 @@ fn primary_components(words: &SceneFormatter, frame: &Frame) -> Option<SceneQuor
     };
     for node in rival.into_iter().chain([latest]) {
         let (lang, weight, total) = (words.lang, component(node).len(), frame.nodes.len());
-        out.add(SceneQuorum {
-            members: component(node),
-            hue: words.epoch_hue(node.epoch),
-            title: said!(lang, "last primary component"),
-            detail: said!(lang, "{weight} of {total} nodes", weight, total),
-            is_complete: true,
-            slot: None,
-        });
+        let title = said!(lang, "last primary component");
+        let detail = said!(lang, "{weight} of {total} nodes", weight, total);
+        out.add(SceneQuorum::new(component(node), words.epoch_hue(node.epoch), title, detail));
     }
     Some(out)
 }
@@ -265,8 +260,15 @@ pub(super) fn apply_tie_breaker(words: &SceneFormatter, rule: Rule, present: Nod
     if wins { Rule::new(rule.weights(), &[rule.total().0.div_ceil(2)]) } else { rule }
 }
 
-fn is_client(words: &SceneFormatter, node: NodeId) -> bool {
+pub(super) fn is_client(words: &SceneFormatter, node: NodeId) -> bool {
     words.layout.groups.iter().any(|group| group.body == NodeShape::Client && group.nodes.contains(node))
+}
+
+impl SceneQuorum {
+    /// Creates a complete quorum that is about no log slot.
+    pub(super) const fn new(members: NodeSet, hue: u8, title: String, detail: String) -> Self {
+        Self { members, hue, title, detail, is_complete: true, slot: None }
+    }
 }
 
 impl SceneQuorums {
@@ -399,7 +401,6 @@ fn label_quorum(words: &SceneFormatter, frame: &Frame, votes: &QuorumVotes) -> S
 
 /// Labels a quorum that a violation refers to but that is not among the recently formed quorums.
 fn label_generic_quorum(words: &SceneFormatter, members: NodeSet) -> SceneQuorum {
-    let (title, detail) =
-        (said!(words.lang, "a quorum"), format_vote_share(words, words.run.rule(), 0, members));
-    SceneQuorum { members, hue: 1, title, detail, is_complete: true, slot: None }
+    let detail = format_vote_share(words, words.run.rule(), 0, members);
+    SceneQuorum::new(members, 1, said!(words.lang, "a quorum"), detail)
 }

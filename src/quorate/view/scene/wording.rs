@@ -6,6 +6,7 @@ use crate::model::{
     Arg, ArgKind, Ballot, CellState, Command, Fact, Index, Lang, Names, NodeId, NodeSet, Op, Outcome, Spec,
     Term, Text, TreeOp, Value, fill_template, join_with_and, said, write_arg,
 };
+use crate::rounds::message_arg;
 use crate::sim::{RecordDetail, RecordFilter, RecordKind, SimulatedRun};
 use std::collections::BTreeMap;
 
@@ -174,10 +175,7 @@ impl<'a> SceneFormatter<'a> {
     /// The label of a message from a node.
     pub(crate) fn message_label(&self, from: NodeId, fact: &Fact) -> String {
         let Some(word) = self.spec.messages.get(usize::from(fact.code)) else { return "?".to_owned() };
-        let arg = |name: &str| {
-            let place = word.args.iter().position(|(known, _)| *known == name)?;
-            Some((word.args[place].1, *fact.args.get(place)?))
-        };
+        let arg = |name: &str| message_arg(self.spec, *fact, name);
         let labels = self.layout.labels.iter();
         let Some(label) =
             labels.into_iter().find(|label| label.message == word.name && label.lacks(word.args).is_none())
@@ -324,10 +322,6 @@ impl<'a> SceneFormatter<'a> {
 
     /// Returns a phase's name for use in the middle of a sentence.
     pub(crate) fn phase_name(&self, phase: usize) -> String {
-        self.spec
-            .phases
-            .get(phase)
-            .map(|word| names::mid_sentence_case(word.name.get(self.lang)))
-            .unwrap_or_default()
+        names::phase(self.spec, phase, self.lang)
     }
 }

@@ -17,13 +17,11 @@ impl SequenceBuilder<'_> {
                 last(&[RecordKind::Crash, RecordKind::Pause, RecordKind::Boot, RecordKind::Resume]),
             ];
             let (Some(lane), Some(role)) = (self.lanes.node_lane(node), role) else { continue };
-            let health = health.filter(|place| {
-                matches!(self.trace.records()[*place].kind, RecordKind::Crash | RecordKind::Pause)
-            });
+            let health = health.map(|place| &self.trace.records()[place]);
+            let health = health.filter(|record| matches!(record.kind, RecordKind::Crash | RecordKind::Pause));
             if let RecordDetail::Role { role, epoch, leads } = self.trace.records()[role].detail() {
                 self.roles[node.index()] = Some((role, leads));
-                let is_down =
-                    health.is_some_and(|place| self.trace.records()[place].kind == RecordKind::Crash);
+                let is_down = health.is_some_and(|record| record.kind == RecordKind::Crash);
                 let is_office = self
                     .formatter
                     .spec
@@ -48,8 +46,7 @@ impl SequenceBuilder<'_> {
                         start.min(self.trace.records().len() - 1),
                         StepOrdering::WithinLane,
                     );
-                    self.diagram.steps[step].mark =
-                        Some(self.fault_mark(&self.trace.records()[health], None));
+                    self.diagram.steps[step].mark = Some(self.fault_mark(health, None));
                     self.diagram.steps[step].event = 0;
                 }
             }
@@ -94,8 +91,7 @@ impl SequenceBuilder<'_> {
 
     pub(super) fn on_health_change(&mut self, place: usize, record: &Record) {
         let is_active_pause = |fault: &Fault| {
-            let is_now = fault.from <= record.at() && fault.until.is_none_or(|until| record.at() < until);
-            is_now && fault.kind == FaultKind::Pause { node: record.node }
+            fault.lasts_at(record.at()) && fault.kind == FaultKind::Pause { node: record.node }
         };
         // A node that restarts during a pause does nothing until that ends.
         if record.kind == RecordKind::Boot

@@ -2,7 +2,7 @@
 //! and the parts that an outline cuts.
 
 use super::SequenceScope;
-use super::selection::MessageSelection;
+use super::selection::{MessageSelection, only_drawn};
 use super::window::{count_messages, event_start};
 use crate::model::{ArgKind, Lang, NoticeLevel, said};
 use crate::rounds::{MessageRole, RoundResult, Rounds};
@@ -94,7 +94,7 @@ fn repetition_keys(
 ) -> Vec<(usize, RepetitionKey)> {
     let (trace, spec, mut items) = (run.trace(), run.spec(), Vec::new());
     let (records, mut events) = (&scope.records, Vec::new());
-    for (round, _) in all.rounds.iter().zip(&selection.is_round_drawn).filter(|(_, is_drawn)| **is_drawn) {
+    for (_, round) in only_drawn(&all.rounds, &selection.is_round_drawn) {
         let (tally, code) = (round.tally(), round.request.map(|request| spec.message_kind(request.code)));
         let result = tally.map(|tally| tally.result);
         let (votes, requesters) = match result {
@@ -111,9 +111,7 @@ fn repetition_keys(
         items.push((round.start_record, RepetitionKey::Round(code, result, votes, requesters)));
         events.push(trace.event_of(round.start_record));
     }
-    for (message, _) in
-        all.messages.iter().zip(&selection.is_message_drawn).filter(|(_, is_drawn)| **is_drawn)
-    {
+    for (_, message) in only_drawn(&all.messages, &selection.is_message_drawn) {
         if message.round.is_none() && message.role != MessageRole::Copy && message.from != message.to {
             let is_lost = message.loss_reason(trace).is_some();
             items.push((

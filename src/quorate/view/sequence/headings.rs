@@ -68,16 +68,13 @@ impl SequenceBuilder<'_> {
         let hue = if self.diagram.steps[step].is_failure { 0 } else { self.round_hue(round, node) };
         let tally = round.tally();
         let has_replies = round.kind.is_some_and(|kind| !kind.granting_replies.is_empty())
-            || round
-                .messages
-                .iter()
-                .any(|message| self.rounds.messages[*message].role != MessageRole::Request);
+            || self.rounds.messages_of(round).any(|message| message.role != MessageRole::Request);
         let title = self.texts.round_title(round);
         let previous = (0..id).rev().find(|own| self.heading_index_by_round[*own].is_some());
         let is_repeat = previous.map(|own| &self.rounds.rounds[own]).is_some_and(|previous| {
             previous.request.map(|own| own.code) == round.request.map(|own| own.code)
                 && previous.requesters == round.requesters
-                && round.messages.iter().all(|own| self.rounds.messages[*own].role != MessageRole::Refusal)
+                && self.rounds.messages_of(round).all(|own| own.role != MessageRole::Refusal)
         });
         let request = self.texts.request_signature(round, &title).filter(|_| !is_repeat).unwrap_or_default();
         let accessible_text = self.texts.describe_round(round, &title);

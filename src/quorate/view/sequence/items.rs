@@ -1,6 +1,6 @@
 //! Lists the items that a diagram draws, in the order of the trace.
 
-use super::selection::RETRIES;
+use super::selection::{RETRIES, only_drawn};
 use super::steps::SequenceBuilder;
 use crate::model::NodeId;
 use crate::rounds::MessageRole;
@@ -42,19 +42,11 @@ impl SequenceBuilder<'_> {
                 .enumerate()
                 .map(|(fold, own)| (own.records.end, 0, SequenceItem::FoldEnd(fold))),
         );
-        for (place, message) in self
-            .rounds
-            .messages
-            .iter()
-            .enumerate()
-            .filter(|(place, _)| self.selection.is_message_drawn[*place])
-        {
+        for (place, message) in only_drawn(&self.rounds.messages, &self.selection.is_message_drawn) {
             all.push((message.send_record, 6, SequenceItem::MessageSent(place)));
             all.extend(message.end_record.map(|end| (end, 2, SequenceItem::MessageEnd(place))));
         }
-        for (place, round) in
-            self.rounds.rounds.iter().enumerate().filter(|(place, _)| self.selection.is_round_drawn[*place])
-        {
+        for (place, round) in only_drawn(&self.rounds.rounds, &self.selection.is_round_drawn) {
             // Place the heading at the first request, which may be sent long after the rule that opens the round.
             let requests = round.messages.iter().filter(|message| self.selection.is_message_drawn[**message]);
             let requests = requests

@@ -1,6 +1,6 @@
 //! Chooses the lanes and their order.
 
-use super::selection::MessageSelection;
+use super::selection::{MessageSelection, only_drawn};
 use super::{SequenceLane, SequenceScope};
 use crate::model::picture::{Layout, NodeShape};
 use crate::model::{ClientId, Fingerprint, NodeId, NodeSet, Op, RequestId, said};
@@ -47,12 +47,12 @@ impl LaneAssignment {
             false
         });
         clients.sort_by_cached_key(|client| u64::from(client.0));
-        let drawn = all.messages.iter().zip(&selection.is_message_drawn).filter(|(_, is_drawn)| **is_drawn);
-        drawn.for_each(|(message, _)| {
-            busy = busy.or(NodeSet::only(message.from)).or(NodeSet::only(message.to))
-        });
-        let rounds = all.rounds.iter().zip(&selection.is_round_drawn).filter(|(_, is_drawn)| **is_drawn);
-        rounds.for_each(|(round, _)| busy = busy.or(round.requesters));
+        for (_, message) in only_drawn(&all.messages, &selection.is_message_drawn) {
+            busy = busy.or(NodeSet::only(message.from)).or(NodeSet::only(message.to));
+        }
+        for (_, round) in only_drawn(&all.rounds, &selection.is_round_drawn) {
+            busy = busy.or(round.requesters);
+        }
         let nodes = if scope.omits_idle_nodes && !busy.is_empty() { busy.and(everyone) } else { everyone };
 
         let requesters = dedicated_requesters(words);
@@ -162,14 +162,7 @@ fn merge_similar_nodes(
     mut history: Vec<u64>,
 ) -> Vec<NodeSet> {
     let trace = words.run.trace();
-    let drawn = || {
-        all.rounds
-            .iter()
-            .zip(&selection.is_round_drawn)
-            .rev()
-            .filter(|(_, is_drawn)| **is_drawn)
-            .map(|(round, _)| round)
-    };
+    let drawn = || only_drawn(&all.rounds, &selection.is_round_drawn).rev().map(|(_, round)| round);
     let winners = drawn().filter(|round| round.tally().is_none_or(|tally| tally.result == RoundResult::Won));
     let mut own = NodeSet::EMPTY;
     for node in winners.chain(drawn()).filter_map(|round| round.requester()).chain(shown.iter()) {
@@ -179,7 +172,7 @@ fn merge_similar_nodes(
     }
     for round in drawn().filter(|round| round.requester().is_none_or(|requester| own.contains(requester))) {
         // Refusals do not split a lane, because a few happen in most rounds and the lanes would keep changing.
-        let requests = round.messages.iter().map(|message| &all.messages[*message]);
+        let requests = all.messages_of(round);
         let lost = requests
             .filter(|message| message.role == MessageRole::Request && message.loss_reason(trace).is_some());
         for node in lost.map(|message| message.to).collect::<NodeSet>().iter() {

@@ -5,7 +5,7 @@ use super::{
     ArrowStyle, ColouredText, Diagram, LaneMark, MarkKind, SequenceArrow, SequenceColour, StepOrdering,
 };
 use crate::model::rounds::RequiredReplies;
-use crate::model::{CompactSort, MessageTone, NodeId, NodeSet, said};
+use crate::model::{CompactSort, NodeId, NodeSet, said};
 use crate::rounds::{MessageRole, Round, RoundMessage, RoundResult, VoterResponse, acknowledges};
 use crate::sim::RecordKind;
 use crate::view::message_hue;
@@ -22,14 +22,6 @@ impl<'a> SequenceBuilder<'a> {
     /// Whether a message is a vote that every node sends to every other.
     fn is_broadcast_vote(&self, message: &RoundMessage) -> bool {
         self.message_round(message).is_some_and(Round::has_broadcast_votes)
-    }
-
-    fn is_negative_vote(&self, message: &RoundMessage) -> bool {
-        self.formatter
-            .spec
-            .messages
-            .get(usize::from(message.contents.code))
-            .is_some_and(|word| word.tone == MessageTone::No)
     }
 
     fn arrow_hue(&self, message: &RoundMessage) -> u8 {
@@ -65,7 +57,7 @@ impl<'a> SequenceBuilder<'a> {
                 (Some(loss), _) => 4 + loss as u64,
                 (None, Some(reply)) if reply.role == MessageRole::Refusal => 3,
                 (None, Some(reply)) => 1 + u64::from(reply.is_counted),
-                (None, None) => 9 + u64::from(self.is_negative_vote(message)),
+                (None, None) => 9 + u64::from(message.says_no(self.formatter.spec)),
             };
             // Outside rounds, merge messages of the same type within each 100 ms period.
             let period = || {
@@ -114,7 +106,7 @@ impl<'a> SequenceBuilder<'a> {
             message.role != MessageRole::Request && message.request.is_none() && !message.is_counted;
         let is_first_vote =
             message.is_counted && round.is_some_and(|round| message.send_record < round.start_record);
-        let colour = if message.role == MessageRole::Refusal || self.is_negative_vote(&message) {
+        let colour = if message.role == MessageRole::Refusal || message.says_no(self.formatter.spec) {
             SequenceColour::Bad
         } else {
             SequenceColour::Hue(hue)

@@ -227,10 +227,7 @@ fn competing_requests<'a>(
 ) -> Option<Vec<&'a RoundMessage>> {
     let trace = run.trace();
     let drawn: Vec<usize> = diagram.arrows.iter().filter_map(|arrow| arrow.send_record).collect();
-    let arrived = all
-        .messages
-        .iter()
-        .filter(|own| own.round.is_none() && own.end_record.is_some() && own.loss_reason(trace).is_none());
+    let arrived = all.messages.iter().filter(|own| own.round.is_none() && own.has_arrived(trace));
     let loose: Vec<&RoundMessage> =
         arrived.filter(|own| drawn.binary_search(&own.send_record).is_ok()).collect();
     let epoch = |own: &RoundMessage| own.contents.args[0];

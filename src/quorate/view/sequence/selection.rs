@@ -205,6 +205,14 @@ impl MessageSelection {
     }
 }
 
+/// Returns the rounds or messages that are drawn, with their indices.
+pub(super) fn only_drawn<'a, T>(
+    all: &'a [T],
+    is_drawn: &[bool],
+) -> impl DoubleEndedIterator<Item = (usize, &'a T)> {
+    all.iter().enumerate().filter(move |(index, _)| is_drawn[*index])
+}
+
 /// Returns a flag for each message, which is set for most votes of an election in which nodes change their votes and
 /// broadcast them again. For each node, the vote that last changed its mind stays, and so does its answer to it.
 fn superseded_votes(run: &dyn SimulatedRun, all: &Rounds, scope: &SequenceScope) -> Vec<bool> {

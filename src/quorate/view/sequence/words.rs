@@ -7,6 +7,7 @@ use crate::rounds::{
 };
 use crate::sim::{RecordFilter, RecordKind, SimulatedRun};
 use crate::view::scene::wording::{EMPTY_SYMBOL, SceneFormatter};
+use crate::wording::capitalised;
 
 /// The number of recent rounds that are searched for the entry that a message announces.
 const ANNOUNCED_ROUNDS_MAX: usize = 64;
@@ -123,9 +124,7 @@ impl<'a> SequenceFormatter<'a> {
             let epoch = first
                 .filter(|_| words.spec.rounds.is_empty())
                 .and_then(|first| words.epoch_label(first.contents.args[0]));
-            let mut letters = label.chars();
-            let label: String =
-                letters.next().into_iter().map(|first| first.to_ascii_uppercase()).chain(letters).collect();
+            let label = capitalised(label);
             return epoch.map_or_else(
                 || label.clone(),
                 |epoch| format!("{label}{}{epoch}", words.lang.marks().comma),
@@ -145,13 +144,9 @@ impl<'a> SequenceFormatter<'a> {
         let message = self.formatter.spec.messages.get(usize::from(request.code))?;
         // The first field is the epoch, which some requests leave blank.
         let is_blank = message.args.first().is_some_and(|(name, _)| !kind.identifying_args.contains(name));
-        let requests = round
-            .messages
-            .iter()
-            .map(|own| self.rounds.messages[*own])
-            .filter(|own| own.contents.code == request.code);
+        let requests = self.rounds.messages_of(round).filter(|own| own.contents.code == request.code);
         let first_event = |own: &RoundMessage| self.formatter.run.trace().event_of(own.send_record);
-        let broadcast = requests.clone().map(|own| first_event(&own)).min();
+        let broadcast = requests.clone().map(first_event).min();
         let mut fields = Vec::new();
         for (index, (name, arg)) in message.args.iter().enumerate().skip(usize::from(is_blank)) {
             let mut copies =
@@ -202,7 +197,7 @@ impl<'a> SequenceFormatter<'a> {
     /// Returns the distinct values that a round's votes support.
     fn distinct_vote_values(&self, round: &Round) -> Vec<String> {
         let (mut facts, mut values): (Vec<Fact>, _) = (Vec::new(), Vec::new());
-        for vote in round.messages.iter().map(|message| &self.rounds.messages[*message]) {
+        for vote in self.rounds.messages_of(round) {
             if !facts.contains(&vote.contents) {
                 facts.push(vote.contents);
                 values.extend(self.vote_value(vote).filter(|value| !values.contains(value)));
@@ -213,8 +208,7 @@ impl<'a> SequenceFormatter<'a> {
 
     /// Returns a label with a vote's value, unless the round's heading already makes the value clear.
     pub(super) fn vote_label(&self, round: &Round, vote: &RoundMessage) -> Option<String> {
-        let is_nil =
-            self.formatter.spec.messages.get(usize::from(vote.contents.code))?.tone == MessageTone::No;
+        let is_nil = vote.says_no(self.formatter.spec);
         let differs = |message: &usize| self.rounds.messages[*message].contents != vote.contents;
         self.vote_value(vote).filter(|_| {
             is_nil || round.messages.iter().step_by(round.requesters.len().max(2) - 1).any(differs)
@@ -224,15 +218,14 @@ impl<'a> SequenceFormatter<'a> {
     /// The summary in a round's heading. If votes were cast but never arrived, it says that the tally is only what the
     /// requester heard.
     pub(super) fn heading_summary(&self, round: &Round) -> String {
-        let is_unheard = |place: &usize| {
-            let message = &self.rounds.messages[*place];
+        let is_unheard = |message: &RoundMessage| {
             message.role == MessageRole::Grant && message.loss_reason(self.formatter.run.trace()).is_some()
         };
         let (tally, is_abandoned) = (
             self.tally_summary(round),
             round.tally().is_some_and(|own| own.result == RoundResult::Abandoned),
         );
-        if is_abandoned && round.messages.iter().any(is_unheard) {
+        if is_abandoned && self.rounds.messages_of(round).any(is_unheard) {
             said!(self.formatter.lang, "heard {tally}", tally)
         } else {
             tally
@@ -248,11 +241,7 @@ impl<'a> SequenceFormatter<'a> {
             arg.filter(|_| own.contents.code == reply.contents.code).map(|(_, version)| version)
         };
         version(reply).is_some()
-            && round
-                .messages
-                .iter()
-                .map(|own| &self.rounds.messages[*own])
-                .any(|own| own.is_counted && version(own) > version(reply))
+            && self.rounds.messages_of(round).any(|own| own.is_counted && version(own) > version(reply))
     }
 
     /// The tally of a round in a few words, or why it has none.
@@ -354,7 +343,7 @@ impl<'a> SequenceFormatter<'a> {
         ] {
             let nodes: NodeSet =
                 answers.iter().filter(|(_, own, _)| *own == answer).map(|(node, ..)| *node).collect();
-            let asked = round.messages.iter().map(|own| self.rounds.messages[*own].to).collect();
+            let asked = self.rounds.messages_of(round).map(|own| own.to).collect();
             let nodes =
                 if answer == VoterResponse::Waiting { nodes.and(round.requesters.or(asked)) } else { nodes };
             let (colon, stop) = (lang.marks().colon, lang.marks().stop);
