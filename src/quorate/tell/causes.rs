@@ -1,6 +1,7 @@
 //! Lists the steps that led to the latest step of a run. The list follows the trace's links back to a timer, a client
 //! request or a fault. If that happens during an outage, the step that began the outage comes last.
 
+use super::FAULT_RECORD_KINDS;
 use crate::model::{Lang, NoticeLevel, said};
 use crate::sim::{InputKind, Record, RecordDetail, RecordFilter, RecordKind, SimulatedRun};
 use crate::verdict::Outage;
@@ -8,15 +9,6 @@ use crate::view::{self, names};
 
 /// The maximum number of events in a causal chain.
 const CHAIN_LENGTH_MAX: usize = 64;
-/// The kinds of fault records that can have a caption.
-const FAULT_RECORD_KINDS: [RecordKind; 6] = [
-    RecordKind::Boot,
-    RecordKind::Crash,
-    RecordKind::Pause,
-    RecordKind::Resume,
-    RecordKind::Fault,
-    RecordKind::Change,
-];
 
 /// A step in a causal chain.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

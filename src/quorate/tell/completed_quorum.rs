@@ -44,12 +44,8 @@ fn round_votes(
     records: &Range<usize>,
 ) -> Option<Votes> {
     let trace = run.trace();
-    let arrived = |role| {
-        let messages = round.messages.iter().map(|message| &rounds.messages[*message]);
-        messages.filter(move |own| {
-            own.role == role && own.end_record.is_some() && own.loss_reason(trace).is_none()
-        })
-    };
+    let arrived =
+        |role| rounds.messages_of(round).filter(move |own| own.role == role && own.has_arrived(trace));
     let senders = |role, node| arrived(role).filter(|own| own.to == node).map(|own| own.from).collect();
     let decides = trace.records()[records.clone()].iter().any(|record| record.kind == RecordKind::Decide);
     let is_now = |record: Option<usize>| record.is_some_and(|record| records.contains(&record));

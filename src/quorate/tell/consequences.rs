@@ -64,11 +64,8 @@ pub(super) fn narration_steps(
         most_notable_record_of_event(*event, run).is_some_and(|(_, record)| is_narrated(record, run))
     }));
     let stop = |event: u32| {
-        most_notable_record_of_event(event, run).map(|(index, record)| NarrationStep {
-            at: record.at(),
-            event,
-            said: NarrationSubject::Record(index),
-        })
+        let (index, _) = most_notable_record_of_event(event, run)?;
+        Some(NarrationStep::at_record(run.trace(), index, NarrationSubject::Record))
     };
     let end = NarrationStep { at: summary.end, event: run.trace().events(), said: NarrationSubject::End };
     events.into_iter().filter_map(stop).chain([end]).collect()

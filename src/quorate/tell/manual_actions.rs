@@ -21,12 +21,7 @@ pub(super) fn narration_steps(actions: &[ManualAction], run: &dyn SimulatedRun) 
     {
         records.extend(Some(record).filter(|record| !records.contains(record)));
     }
-    let stop = |index: usize| NarrationStep {
-        at: trace.records()[index].at(),
-        event: trace.event_of(index),
-        said: NarrationSubject::Plain(index),
-    };
-    records.into_iter().map(stop).collect()
+    records.into_iter().map(|index| NarrationStep::at_record(trace, index, NarrationSubject::Plain)).collect()
 }
 
 fn targeted_message(action: &ManualAction, run: &dyn SimulatedRun) -> Option<MessageName> {

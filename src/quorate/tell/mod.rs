@@ -48,6 +48,15 @@ const NARRATIONS_PER_EVENT_KIND: u32 = 2;
 const FAULTS_MAX: u32 = 16;
 /// If a run has fewer notable narration steps than this, each kind of ordinary protocol step is also narrated once.
 const NOTABLE_STEPS_MIN: usize = 4;
+/// The kinds of fault records that can have a caption.
+const FAULT_RECORD_KINDS: [RecordKind; 6] = [
+    RecordKind::Boot,
+    RecordKind::Crash,
+    RecordKind::Pause,
+    RecordKind::Resume,
+    RecordKind::Fault,
+    RecordKind::Change,
+];
 
 const REPLAY_CAPTION: Text = text!("Replaying the run with your changes.");
 const END_CAPTION: Text = text!("The run ends here.");
@@ -305,6 +314,11 @@ impl Narration {
 }
 
 impl NarrationStep {
+    /// Creates a step at the time and event of the record at `index`.
+    fn at_record(trace: &Trace, index: usize, subject: fn(usize) -> NarrationSubject) -> Self {
+        Self { at: trace.records()[index].at(), event: trace.event_of(index), said: subject(index) }
+    }
+
     /// Returns the position in the run to display for this step. This is usually the step's time. If other events
     /// follow at the same time, it is the step's event, so that they are not shown yet.
     #[must_use]
@@ -497,17 +511,10 @@ fn steps_for_events(
     let mut from = trace.records_until(first);
     let soon = from + TOLD_MAX;
     loop {
-        let kinds = [
-            RecordKind::Boot,
-            RecordKind::Crash,
-            RecordKind::Pause,
-            RecordKind::Resume,
-            RecordKind::Fault,
-            RecordKind::Change,
-        ];
         let rules = wanted.iter().zip(0..=u8::MAX).filter(|(is_wanted, _)| **is_wanted);
-        let filter =
-            rules.fold(RecordFilter::of(&kinds), |filter, (_, code)| filter.and(RecordKind::Because, code));
+        let filter = rules.fold(RecordFilter::of(&FAULT_RECORD_KINDS), |filter, (_, code)| {
+            filter.and(RecordKind::Because, code)
+        });
         let Some(place) =
             trace.first(from..usize::MAX, &filter, &mut |_, record| view::is_describable(record))
         else {

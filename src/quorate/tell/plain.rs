@@ -1,7 +1,7 @@
 //! Narrates a run in non-technical language, covering faults, leader changes and replies to clients. This narration
 //! is for readers who edited the run to reach a goal.
 
-use super::{NarrationStep, NarrationSubject, role_before, role_rank};
+use super::{FAULT_RECORD_KINDS, NarrationStep, NarrationSubject, role_before, role_rank};
 use crate::model::{Lang, NodeId, Outcome, Spec, said};
 use crate::scenario::TOLD_MAX;
 use crate::sim::{LossReason, Record, RecordDetail, RecordFilter, RecordKind, SimulatedRun};
@@ -22,14 +22,7 @@ pub(super) fn plain_language_steps(run: &dyn SimulatedRun, first: u32) -> Vec<Na
     let mut stops: Vec<NarrationStep> = Vec::new();
     // Much older records do not affect which events are worth narrating.
     let mut from = trace.records_until(first).saturating_sub(TOLD_MAX);
-    let faults = RecordFilter::of(&[
-        RecordKind::Crash,
-        RecordKind::Boot,
-        RecordKind::Pause,
-        RecordKind::Resume,
-        RecordKind::Fault,
-        RecordKind::Change,
-    ]);
+    let faults = RecordFilter::of(&FAULT_RECORD_KINDS);
     let changes = with_prominent_roles(faults, run.spec());
     loop {
         let filter = if roles < ROLE_CHANGES_MAX { changes } else { faults };

@@ -37,11 +37,7 @@ pub(super) fn table_row_steps(
         trace.last(shown.clone(), &RecordFilter::of(&[kind]), &mut |_, record| view::is_describable(record))
     };
     let place = last(RecordKind::Crash).or_else(|| last(RecordKind::Fault))?;
-    let mut stops = vec![NarrationStep {
-        at: trace.records()[place].at(),
-        event: trace.event_of(place),
-        said: NarrationSubject::Record(place),
-    }];
+    let mut stops = vec![NarrationStep::at_record(trace, place, NarrationSubject::Record)];
     let (at, event) = (run.end(), trace.events_until(run.end()));
     if let Some(place) = run.violations().iter().position(|broken| broken.property.id == "writes-kept") {
         return Some(vec![NarrationStep { at, event, said: NarrationSubject::Broken(place) }]);
