@@ -93,13 +93,7 @@ pub fn hatches() -> Vec<Shape> {
 #[must_use]
 pub fn fault_box(mark: &TimelineFaultBar, pane: &FaultBarRect) -> Shape {
     let FaultBarRect { x, y, width, height } = *pane;
-    Shape::new("rect", "fault-body").at([
-        ("x", x),
-        ("y", y),
-        ("width", width),
-        ("height", height),
-        ("rx", if mark.solid { 4.0 } else { 6.0 }),
-    ])
+    Shape::rect("fault-body", (x, y), (width, height), if mark.solid { 4.0 } else { 6.0 })
 }
 
 /// Draws the label in a fault's box, using the first of `texts` that fits.

@@ -37,11 +37,5 @@ pub fn current_range_outline(extent: Option<(f64, f64)>, scale: f64) -> Shape {
 fn rectangle(class: &'static str, extent: Option<(f64, f64)>, scale: f64) -> Shape {
     let (x, width) =
         extent.map_or((0.0, 0.0), |(left, right)| (left, (right - left - 1.0).max(RANGE_WIDTH_PX_MIN)));
-    Shape::new("rect", class).at([
-        ("x", x),
-        ("y", 1.0),
-        ("width", width),
-        ("height", OUTCOME_BAR_HEIGHT_PX * scale - 2.0),
-        ("rx", 2.0),
-    ])
+    Shape::rect(class, (x, 1.0), (width, OUTCOME_BAR_HEIGHT_PX * scale - 2.0), 2.0)
 }

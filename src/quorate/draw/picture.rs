@@ -18,7 +18,6 @@ use crate::tell::{Narration, NarrationStep};
 use crate::view::{self, Caption, CaptionMode, LaneHistory, Lanes, TimelineFaultBar};
 use std::hash::Hasher as _;
 
-pub(super) const DESKTOP_FONT_SIZE: f64 = 13.0;
 /// The height of a landscape diagram as a fraction of its width.
 const LANDSCAPE_HEIGHT_RATIO: f64 = 0.56;
 /// The width below which a diagram uses portrait orientation, and its height-to-width ratio in that case.
@@ -204,12 +203,12 @@ impl Picture {
         if self.show != PictureContent::Lanes {
             height = stage_height;
             self.write_background(&mut writer, (0.0, height), "var(--paper)");
-            writer.write(&stage, DESKTOP_FONT_SIZE);
+            writer.write(&stage);
         }
         if matches!(self.show, PictureContent::Lanes | PictureContent::Both) {
             let (lanes, high) = self.draw_lanes(subject, history, height, animation.as_mut());
             self.write_background(&mut writer, (height, high), "var(--panel)");
-            writer.write(&lanes, DESKTOP_FONT_SIZE);
+            writer.write(&lanes);
             height += high;
         }
         self.finish_document(writer, height, animation, title, description)
@@ -226,7 +225,7 @@ impl Picture {
     ) -> String {
         let mut writer = SvgWriter::new(self.theme, animation.is_some());
         self.write_background(&mut writer, (0.0, height.ceil()), "var(--paper)");
-        writer.write(&Shape::group("", shapes), DESKTOP_FONT_SIZE);
+        writer.write(&Shape::group("", shapes));
         self.finish_document(writer, height.ceil(), animation, title, description)
     }
 
@@ -265,7 +264,7 @@ impl Picture {
         if self.has_ground {
             let background =
                 Shape::new("rect", "").at([("y", top), ("width", self.width), ("height", height)]);
-            writer.write(&background.with("fill", colour), DESKTOP_FONT_SIZE);
+            writer.write(&background.with("fill", colour));
         }
     }
 

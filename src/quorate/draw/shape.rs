@@ -34,6 +34,17 @@ impl Shape {
         Self::new("path", class).with("d", data)
     }
 
+    /// Creates a rectangle from its top left corner, its size and the radius of its corners.
+    pub(super) fn rect(class: impl Into<String>, (x, y): (f64, f64), size: (f64, f64), radius: f64) -> Self {
+        Self::new("rect", class).at([
+            ("x", x),
+            ("y", y),
+            ("width", size.0),
+            ("height", size.1),
+            ("rx", radius),
+        ])
+    }
+
     /// Creates a `circle` element.
     #[must_use]
     pub fn circle(class: impl Into<String>, (x, y): (f64, f64), r: f64) -> Self {

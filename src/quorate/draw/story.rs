@@ -186,8 +186,7 @@ impl Picture {
         let pitch = (self.width * 0.8 / steps.len() as f64).min(28.0);
         let mark = |index: usize, colour: &str| {
             let x = self.width / 2.0 + pitch * (index as f64 + 0.1 - steps.len() as f64 / 2.0);
-            let area = [("x", x), ("y", top), ("width", pitch * 0.8), ("height", 4.0), ("rx", 2.0)];
-            Shape::new("rect", "").at(area).with("fill", colour)
+            Shape::rect("", (x, top), (pitch * 0.8, 4.0), 2.0).with("fill", colour)
         };
         let (mut sentences, mut answers, mut bottom) = (Vec::new(), Vec::new(), top);
         for (index, (step, start)) in steps.iter().zip(starts).enumerate() {

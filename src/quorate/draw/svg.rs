@@ -1,7 +1,6 @@
 //! Writes shapes and pen strokes as an SVG file, in the playground's colours.
 
 use super::pen::{Colour, Pen, StrokeStyle, TextStyle};
-use super::picture::DESKTOP_FONT_SIZE;
 use super::portable::{PortableWriter, StyledElement};
 use super::shape::{Shape, round};
 use super::stylesheet::{StyleMap, Stylesheet, TagAndClasses};
@@ -22,6 +21,8 @@ pub enum Theme {
 }
 
 const DEFAULT_FONT_FAMILY: &str = "var(--sans)";
+/// The size of a CSS rem in pixels, as on a desktop.
+const REM_PX: f64 = 13.0;
 
 /// A [`Pen`] that collects SVG shapes.
 #[derive(Default)]
@@ -59,7 +60,7 @@ impl Pen for SvgPen {
 
     fn arc(&mut self, middle: (f64, f64), radius: f64, turn: f64) {
         if turn > 0.0 {
-            self.current_path.push_str(&arc_path(middle, radius, 0.0, turn));
+            self.current_path.push_str(&arc_path(middle, radius, turn));
         }
     }
 
@@ -120,17 +121,17 @@ impl Pen for SvgPen {
     }
 }
 
-/// Returns the SVG path of an arc. `from` and `until` are fractions of a full turn, clockwise from the top.
-pub(super) fn arc_path((x, y): (f64, f64), r: f64, from: f64, until: f64) -> String {
-    if until - from > 0.995 {
+/// Returns the SVG path of an arc that runs clockwise from the top. `until` is a fraction of a full turn.
+fn arc_path((x, y): (f64, f64), r: f64, until: f64) -> String {
+    if until > 0.995 {
         let (top, low) = (y - r, y + r);
         return format!(
             "M{x:.1} {top:.1}A{r:.1} {r:.1} 0 0 1 {x:.1} {low:.1}A{r:.1} {r:.1} 0 0 1 {x:.1} {top:.1}"
         );
     }
     let point = |turn: f64| (x + r * (turn * TAU).sin(), y - r * (turn * TAU).cos());
-    let (start, end) = (point(from), point(until));
-    let large = u8::from(until - from > 0.5);
+    let (start, end) = (point(0.0), point(until));
+    let large = u8::from(until > 0.5);
     format!("M{:.1} {:.1}A{r:.1} {r:.1} 0 {large} 1 {:.1} {:.1}", start.0, start.1, end.0, end.1)
 }
 
@@ -141,14 +142,13 @@ type ThemedStyle = (Vec<(String, String)>, Vec<(String, String)>);
 pub(super) struct SvgWriter {
     stylesheet: Stylesheet,
     theme: Theme,
-    rem_px: f64,
     element_stack: Vec<TagAndClasses>,
     variable_stack: Vec<Rc<StyleMap>>,
     /// The styles and variables of each element stack seen so far. Caching helps because an image has many shapes
     /// of only a few kinds.
     cascade_cache: BTreeMap<Vec<TagAndClasses>, (StyleMap, Rc<StyleMap>)>,
     styles: Vec<ThemedStyle>,
-    /// Maps property values and variables to an index in `styles`. It is valid only for the current `rem_px`.
+    /// Maps property values and variables to an index in `styles`.
     style_index_cache: BTreeMap<(StyleMap, Rc<StyleMap>), usize>,
     out: String,
     /// The writer that is used instead of `out` if the file needs no stylesheet.
@@ -160,7 +160,6 @@ impl SvgWriter {
         Self {
             stylesheet: Stylesheet::new(),
             theme,
-            rem_px: DESKTOP_FONT_SIZE,
             element_stack: Vec::new(),
             variable_stack: vec![Rc::default()],
             cascade_cache: BTreeMap::new(),
@@ -171,10 +170,8 @@ impl SvgWriter {
         }
     }
 
-    /// Writes a top-level shape, unless it is invisible. `rem` is the size of a CSS rem in pixels.
-    pub(super) fn write(&mut self, shape: &Shape, rem: f64) {
-        self.rem_px = rem;
-        self.style_index_cache.clear();
+    /// Writes a top-level shape, unless it is invisible.
+    pub(super) fn write(&mut self, shape: &Shape) {
         if self.portable.is_none() {
             self.write_shape(shape);
         } else if let Some((styled, portable)) = self.inline_styles(shape).zip(self.portable.as_mut()) {
@@ -191,7 +188,7 @@ impl SvgWriter {
             attributes.entry((*name).to_owned()).or_insert_with(|| value.clone());
         }
         for value in attributes.values_mut() {
-            *value = self.stylesheet.resolve(value, &variables, self.theme == Theme::Dark, self.rem_px);
+            *value = self.stylesheet.resolve(value, &variables, self.theme == Theme::Dark, REM_PX);
         }
         self.variable_stack.push(variables);
         let children = shape.inside.iter().filter_map(|inner| self.inline_styles(inner)).collect();
@@ -233,8 +230,7 @@ impl SvgWriter {
         let mut values = self.stylesheet.styles_for(&self.element_stack);
         let mut variables =
             self.variable_stack.last().map(|outer| StyleMap::clone(outer)).unwrap_or_default();
-        let own: Vec<String> = values.keys().filter(|name| name.starts_with("--")).cloned().collect();
-        variables.extend(own.into_iter().filter_map(|name| values.remove_entry(&name)));
+        variables.extend(values.extract_if(.., |name, _| name.starts_with("--")));
         self.cascade_cache.entry(self.element_stack.clone()).or_insert((values, Rc::new(variables))).clone()
     }
 
@@ -247,7 +243,7 @@ impl SvgWriter {
         let (values, variables) = &key;
         let resolved = |dark: bool| -> Vec<(String, String)> {
             let one = |(name, value): (&String, &String)| {
-                (name.clone(), self.stylesheet.resolve(value, variables, dark, self.rem_px))
+                (name.clone(), self.stylesheet.resolve(value, variables, dark, REM_PX))
             };
             values.iter().map(one).collect()
         };
@@ -297,8 +293,7 @@ impl SvgWriter {
         if let Some(portable) = self.portable {
             return (String::new(), portable.out);
         }
-        let letters =
-            self.stylesheet.resolve(DEFAULT_FONT_FAMILY, &StyleMap::new(), false, DESKTOP_FONT_SIZE);
+        let letters = self.stylesheet.resolve(DEFAULT_FONT_FAMILY, &StyleMap::new(), false, REM_PX);
         let (mut rules, mut dark) = (format!("{scope}{{font-family:{letters}}}"), String::new());
         let rule = |out: &mut String, index: usize, values: &[(String, String)]| {
             if values.is_empty() {

@@ -146,11 +146,11 @@ fn draw_parts(
     let (mut shapes, mut x) = (Vec::new(), MARGIN_PX);
     for part in parts {
         let (left, wide) = (x + gap_before(part), PART_WIDTH_MIN_PX + part.length().0 as f64 * px_per_us);
-        let (rect, length) = (Shape::new("rect", ""), format_length(part.length()));
-        let place = [("x", left), ("y", top), ("width", wide), ("height", BAR_HEIGHT_PX), ("rx", 3.0)];
+        let rect = Shape::rect("", (left, top), (wide, BAR_HEIGHT_PX), 3.0);
+        let length = format_length(part.length());
         shapes.push(match part.from < bar.until {
-            true => rect.at(place).with("fill", colour(part.kind)).with("opacity", FILL_OPACITY),
-            false => rect.at(place).with("fill", "none").with("stroke", colour(part.kind)),
+            true => rect.with("fill", colour(part.kind)).with("opacity", FILL_OPACITY),
+            false => rect.with("fill", "none").with("stroke", colour(part.kind)),
         });
         let labels = [format!("{} {length}", name(part)), length];
         let label = labels.into_iter().find(|label| estimate_text_width(label, FONT_SIZE_PX) <= wide);
@@ -172,13 +172,7 @@ fn draw_row((kind, name, length): (Option<PartKind>, String, Option<Span>), top:
     // The estimate is for bold text.
     let name =
         ellipsize(&name, FONT_SIZE_PX * 0.85, wide - indent - estimate_text_width(&length, FONT_SIZE_PX));
-    let swatch = Shape::new("rect", "").at([
-        ("x", left),
-        ("y", top + 3.0),
-        ("width", 11.0),
-        ("height", 11.0),
-        ("rx", 2.0),
-    ]);
+    let swatch = Shape::rect("", (left, top + 3.0), (11.0, 11.0), 2.0);
     let mut shapes =
         Vec::from_iter(kind.map(|kind| swatch.with("fill", colour(kind)).with("opacity", FILL_OPACITY)));
     shapes.push(Shape::words("", (left + indent, baseline), name));

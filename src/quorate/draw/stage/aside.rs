@@ -89,16 +89,12 @@ impl DrawingBuilder<'_> {
         let weights = self.formatter.weight_change_label();
         // Widen the columns so that values and weight changes are not truncated. An entry with a value has two
         // space-separated `highlight_keys`, for the value and the epoch.
-        let wide = slots().fold(wide, |wide, (slot, _)| match slot {
-            SceneLogCell::Entry(tag, _) if tag.highlight_keys.contains(' ') || tag.text == weights => {
+        let chips = slots().filter_map(|(slot, _)| slot.chip());
+        let wide = chips
+            .filter(|tag| tag.highlight_keys.contains(' ') || tag.text == weights)
+            .fold(wide, |wide, tag| {
                 wide.max(estimate_text_width(&tag.text, 1.0).min(NAME_MAX) * FONT_SIZE_MIN + 8.0)
-            }
-            SceneLogCell::Empty
-            | SceneLogCell::Hole
-            | SceneLogCell::LostWrite
-            | SceneLogCell::Compacted
-            | SceneLogCell::Entry(..) => wide,
-        });
+            });
         let columns =
             (((area.right() - left) / wide) as u32).clamp(1, table.last_index + 6 - table.first_index);
         let columns = if table.has_initial_logs { columns.max(table.last_index) } else { columns };
@@ -333,9 +329,7 @@ impl DrawingBuilder<'_> {
             (row.right(), row.bottom()),
         );
         let slots = table.rows.iter().flat_map(|row| &row.slots);
-        let mut tags: Vec<FormattedChip> = slots
-            .filter_map(|slot| if let SceneLogCell::Entry(tag, _) = slot { Some(tag.clone()) } else { None })
-            .collect();
+        let mut tags: Vec<FormattedChip> = slots.filter_map(SceneLogCell::chip).cloned().collect();
         while tags.len() > 1 && chips_width(&tags, font) > rest.w * 1.1 {
             tags.remove(0);
         }

@@ -109,6 +109,12 @@ impl DrawingBuilder<'_> {
         self.formatter.names.apply(&names::nodes(nodes.iter(), self.formatter.lang))
     }
 
+    /// Names the nodes that are in both quorums for screen readers.
+    pub(super) fn describe_overlap(&mut self, label: &str) {
+        let nodes = self.format_node_list(self.scene.quorums.overlap);
+        self.drawing.spoken.push(format!("{nodes}{}{label}", self.formatter.lang.marks().colon));
+    }
+
     /// Places a caption next to one of `nodes`, away from other nodes and from the centre, where the arrows are.
     fn caption_near_nodes(
         &mut self,
@@ -153,15 +159,8 @@ impl DrawingBuilder<'_> {
         }
         shapes.extend(quorums.overlap.iter().map(|node| self.draw_halo_outline("sc-both", node)));
         let gap = quorums.disjoint_pair.and_then(|(one, other)| self.closest_pair(one, other));
-        let gap = gap.map(|(from, to)| {
-            [(from, to), (to, from)].map(|(own, other)| {
-                let body = self.positions.node_bounds(own);
-                body.edge_point(
-                    direction(body.centre(), self.positions.node_bounds(other).centre()),
-                    self.positions.is_round(own),
-                )
-            })
-        });
+        let gap = gap
+            .map(|(from, to)| [self.positions.edge_towards(from, to), self.positions.edge_towards(to, from)]);
         if let Some([from, to]) = gap {
             shapes.push(Shape::path("sc-gap", self.line_with_label_gaps(from, to)));
             self.label_placer.add_line([from, to], COVER_LINE_COST, Some(QUORUM_GAP_LINE_ID));
@@ -172,11 +171,7 @@ impl DrawingBuilder<'_> {
                 false => (said!(lang, "in both"), "of-both"),
             };
             labels.extend(self.caption_near_nodes(class, &both, "", quorums.overlap));
-            self.drawing.spoken.push(format!(
-                "{}{}{both}",
-                self.format_node_list(quorums.overlap),
-                lang.marks().colon
-            ));
+            self.describe_overlap(&both);
         }
         // Failures are placed before quorums, because a caption without room is left out.
         if let Some([from, to]) = gap {

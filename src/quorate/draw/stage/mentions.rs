@@ -75,9 +75,6 @@ fn scene_chips(scene: &Scene) -> Vec<&FormattedChip> {
     let aside = if let SceneSidePanel::Logs(table) = &scene.side_panel { Some(table) } else { None };
     let rows =
         scene.groups.iter().filter_map(|crew| crew.log.as_ref()).chain(aside).flat_map(|table| &table.rows);
-    tags.extend(
-        rows.flat_map(|row| &row.slots)
-            .filter_map(|slot| if let SceneLogCell::Entry(tag, _) = slot { Some(tag) } else { None }),
-    );
+    tags.extend(rows.flat_map(|row| &row.slots).filter_map(SceneLogCell::chip));
     tags
 }

@@ -29,7 +29,7 @@ use crate::model::{ClientId, Lang, NodeId, NodeSet, Time};
 use crate::scenario::View;
 use crate::sim::{Frame, MessageName, SimulatedRun};
 use crate::view::scene::aside::SceneSidePanel;
-use crate::view::scene::geometry::{Point, Rect, direction, distance_to_segment, lerp_point};
+use crate::view::scene::geometry::{Point, Rect, distance_to_segment, lerp_point};
 use crate::view::scene::positions::{LayoutInput, ScenePositions};
 use crate::view::scene::stakes::StakePanel;
 use crate::view::scene::wording::SceneFormatter;
@@ -558,10 +558,7 @@ impl ClusterDiagram {
         let is_drawn = |peer: NodeId| {
             self.scene.links.iter().any(|link| [(node, peer), (peer, node)].contains(&(link.from, link.to)))
         };
-        let edge = |from: NodeId, to: NodeId| {
-            let [one, other] = [from, to].map(|end| places.node_bounds(end));
-            one.edge_point(direction(one.centre(), other.centre()), places.is_round(from))
-        };
+        let edge = |from, to| places.edge_towards(from, to);
         let peers = sight
             .run
             .neighbours(node)

@@ -16,13 +16,7 @@ pub(super) fn rect(class: impl Into<String>, area: &Rect, corner: f64) -> Shape 
     // In a small diagram the available size can be negative, which SVG does not allow.
     let area = Rect { w: area.w.max(0.0), h: area.h.max(0.0), ..*area };
     let corner = corner.min(area.w / 2.0).min(area.h / 2.0);
-    Shape::new("rect", class).at([
-        ("x", area.left()),
-        ("y", area.top()),
-        ("width", area.w),
-        ("height", area.h),
-        ("rx", corner),
-    ])
+    Shape::rect(class, (area.left(), area.top()), (area.w, area.h), corner)
 }
 
 /// Returns the SVG path data for straight lines through the points.

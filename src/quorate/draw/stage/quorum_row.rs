@@ -212,11 +212,7 @@ impl DrawingBuilder<'_> {
             );
         }
         if !quorums.overlap.is_empty() {
-            self.drawing.spoken.push(format!(
-                "{}{}{label}",
-                self.format_node_list(quorums.overlap),
-                lang.marks().colon
-            ));
+            self.describe_overlap(&label);
         }
         let Some((first, second)) = quorums
             .disjoint_pair

@@ -299,10 +299,11 @@ impl<'a> StepPlacer<'a> {
     }
 
     fn place_step(&self, step: &SequenceStep) -> StepLayout {
+        let marker = step.mark.as_ref().map(|mark| self.marker_area(step, mark));
         let mut place = match (step.divider, self.geometry.is_vertical) {
             (Some(divider), _) => return self.place_divider(step, divider),
-            (None, true) => self.lay_out_vertical(step),
-            (None, false) => self.lay_out_horizontal(step),
+            (None, true) => self.lay_out_vertical(step, marker),
+            (None, false) => self.lay_out_horizontal(step, marker),
         };
         let last = self.lane_ends[step.lane] + STEP_SPACING;
         let before = place
@@ -391,12 +392,9 @@ impl<'a> StepPlacer<'a> {
     }
 
     /// Lays out a step at position 0 of a horizontal diagram, with markers on its lane and text beside the lane.
-    fn lay_out_horizontal(&self, step: &SequenceStep) -> StepLayout {
+    fn lay_out_horizontal(&self, step: &SequenceStep, marker: Option<Rect>) -> StepLayout {
         let (lane, last) = (self.geometry.lane_offset(step.lane), self.diagram.lanes.len() - 1);
-        let mut place = StepLayout {
-            marker: step.mark.as_ref().map(|mark| self.marker_area(step, mark)),
-            ..StepLayout::default()
-        };
+        let mut place = StepLayout { marker, ..StepLayout::default() };
         let end = |area: Rect| (area.right() - MARKER_RADIUS).max(0.0);
         place.departure = place.marker.filter(|_| !step.is_loss()).map_or(0.0, end);
         place.heading_start = place.departure;
@@ -451,12 +449,9 @@ impl<'a> StepPlacer<'a> {
     }
 
     /// Lays out a step at position 0 of a vertical diagram, with its parts stacked.
-    fn lay_out_vertical(&self, step: &SequenceStep) -> StepLayout {
+    fn lay_out_vertical(&self, step: &SequenceStep, marker: Option<Rect>) -> StepLayout {
         let (geometry, lane) = (self.geometry, self.geometry.lane_offset(step.lane));
-        let mut place = StepLayout {
-            marker: step.mark.as_ref().map(|mark| self.marker_area(step, mark)),
-            ..StepLayout::default()
-        };
+        let mut place = StepLayout { marker, ..StepLayout::default() };
         let mut top = place.marker.map_or(
             if step.incoming_arrows.is_empty() && step.has_outgoing_arrow { 0.0 } else { 5.0 },
             |mark| mark.right() + 1.0,
