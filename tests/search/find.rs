@@ -169,7 +169,8 @@ fn nothing_is_found_where_nothing_is_wrong() {
             let each = if around.id == entry.scenarios[0].0 { SCHEDULES } else { others };
             let options = Options { schedules: Some(each), guaranteed_only: true, ..Options::default() };
             let finder = searched(around, options);
-            let found = finder.found().map(|found| (found.schedule, found.sentence(Lang::En)));
+            let found =
+                finder.found().map(|found| (found.schedule, found.violation.witness.sentence(Lang::En)));
             assert_eq!((found, finder.tried()), (None, each), "{}", around.id);
         }
     }

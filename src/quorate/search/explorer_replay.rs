@@ -5,7 +5,7 @@
 
 use crate::catalogue;
 use crate::explore::{Bounds, ExploredEvent, Explorer, Limits};
-use crate::model::{Lang, NodeId, PropertySpec, Setup, Span, Time, said};
+use crate::model::{Lang, PropertySpec, Setup, Span, Time, said};
 use crate::scenario::{Claim, EventPattern, LocalizedText, MANUAL_ACTIONS_MAX, Scenario, TEXT_MAX, words};
 use crate::sim::{
     DELAY_MAX, Delay, Fault, FaultKind, ManualAction, MessageName, MessageSelector, Network, Progress,
@@ -91,8 +91,7 @@ pub fn shortest_counterexample(
     let replay = scenario_reaching_state(explorer, found.state, scenario)?;
     Some(replay.and_then(|replay| {
         let title = words!("“{name}” is violated in {count} steps", name = property.name, count);
-        let broken = EventPattern::Violated(Some(property));
-        let claim = Claim { what: broken, from: Time(0), by: None, at_least: 1, at_most: None };
+        let claim = Claim::once(EventPattern::Violated(Some(property)));
         confirm_violation(Scenario { title, claims: vec![claim], ..replay }, property)
             .map(Scenario::with_all_violations_claimed)
     }))
@@ -195,7 +194,7 @@ fn scenario_from_choices(
                 faults.push(Fault::new(kind, at, None));
             }
             ExploredEvent::Restart { node } => {
-                let down = faults.iter_mut().rev().find(|planned| is_crash_of(&planned.kind, node));
+                let down = faults.iter_mut().rev().find(|planned| planned.kind.node() == Some(node));
                 if let Some(planned) = down {
                     planned.until = Some(at);
                 }
@@ -215,7 +214,7 @@ fn scenario_from_choices(
         return Err(PathReplayError::Long);
     }
     let count = choices.len();
-    let mut run = Scenario {
+    Ok(Scenario {
         title: words!("A run of {count} steps", count),
         text,
         duration,
@@ -226,6 +225,7 @@ fn scenario_from_choices(
         state: Vec::new(),
         timers_by_hand: true,
         clients: Vec::new(),
+        faults,
         manual_actions: actions,
         // The explorer does not model Byzantine nodes.
         twins: Vec::new(),
@@ -235,11 +235,5 @@ fn scenario_from_choices(
         } else {
             scenario.without_second_run().without_annotations()
         }
-    };
-    run.faults = faults;
-    Ok(run)
-}
-
-fn is_crash_of(kind: &FaultKind, node: NodeId) -> bool {
-    matches!(kind, FaultKind::Crash { node: down, .. } if *down == node)
+    })
 }

@@ -84,13 +84,10 @@ pub(super) fn add_conflicting_weight_changes(scenario: &mut Scenario, seed: u64,
     let rng = &mut RandomStream::of(seed, RandomSource::Search, 4, 0);
     let (base, pairs) = (scenario.rule(), scenario.spec().must_meet);
     let near = |next: &Rule| {
-        let miss = |one: &Rule, other: &Rule| {
-            pairs.iter().any(|pair| {
-                find_disjoint_quorums(one, pair.a, other, pair.b).is_some()
-                    || find_disjoint_quorums(one, pair.b, other, pair.a).is_some()
-            })
-        };
-        !miss(&base, next)
+        pairs.iter().all(|pair| {
+            find_disjoint_quorums(&base, pair.a, next, pair.b).is_none()
+                && find_disjoint_quorums(&base, pair.b, next, pair.a).is_none()
+        })
     };
     let mut drawn = None;
     for _ in 0..RULE_PAIR_ATTEMPTS_MAX {

@@ -2,7 +2,7 @@
 
 use super::Schedules;
 use super::shrink::describe_counterexample;
-use crate::model::{Lang, RuleSpec, Violation};
+use crate::model::{RuleSpec, Violation};
 use crate::scenario::Scenario;
 use crate::sim::{Progress, Record, SimulatedRun};
 
@@ -122,12 +122,6 @@ impl FailingSchedule {
             scenario: describe_counterexample(&self.scenario, &self.violation, self.schedule),
             ..self.clone()
         }
-    }
-
-    /// Returns a sentence that explains which property was violated and why.
-    #[must_use]
-    pub fn sentence(&self, lang: Lang) -> String {
-        self.violation.witness.sentence(lang)
     }
 }
 

@@ -153,21 +153,19 @@ impl Schedules {
         }
     }
 
-    fn new_builder(&self, rng: RandomStream) -> ScheduleBuilder {
-        ScheduleBuilder::new(
-            self.base_scenario.clone(),
-            self.quorum_rule.clone(),
-            rng,
-            self.time_unit_us,
-            self.election_timer,
-        )
+    fn builder_for(&self, scenario: Scenario, rng: RandomStream) -> ScheduleBuilder {
+        ScheduleBuilder::new(scenario, self.quorum_rule.clone(), rng, self.time_unit_us, self.election_timer)
     }
 
-    /// Returns a schedule builder whose run has a random duration. `index` and `stream` select its random number
-    /// stream.
+    /// Returns a schedule builder for the base scenario. `index` and `stream` select its random number stream.
+    fn new_builder(&self, index: u64, stream: u32) -> ScheduleBuilder {
+        let rng = RandomStream::of(self.seed_for(index), RandomSource::Search, stream, 0);
+        self.builder_for(self.base_scenario.clone(), rng)
+    }
+
+    /// Returns a schedule builder whose run has a random duration.
     fn builder_with_random_duration(&self, index: u64, stream: u32) -> ScheduleBuilder {
-        let mut draft =
-            self.new_builder(RandomStream::of(self.seed_for(index), RandomSource::Search, stream, 0));
+        let mut draft = self.new_builder(index, stream);
         draft.randomize_duration();
         draft
     }
@@ -216,17 +214,7 @@ impl Schedules {
 
     fn new_sweep(&self, scenario: Scenario, trial: &TrialRunSummary) -> MutationSweep {
         let rng = RandomStream::of(self.seed, RandomSource::Search, 9, 0);
-        MutationSweep::new(
-            ScheduleBuilder::new(
-                scenario,
-                self.quorum_rule.clone(),
-                rng,
-                self.time_unit_us,
-                self.election_timer,
-            ),
-            trial,
-            self.seed,
-        )
+        MutationSweep::new(self.builder_for(scenario, rng), trial, self.seed)
     }
 
     /// Returns a sweep of the most unusual of several random schedules. That is the schedule with the rarest event
@@ -281,13 +269,7 @@ impl Schedules {
             return schedule;
         }
         let rng = RandomStream::of(self.seed_for(number), RandomSource::Search, 13, 0);
-        let mut draft = ScheduleBuilder::new(
-            schedule.clone(),
-            self.quorum_rule.clone(),
-            rng,
-            self.time_unit_us,
-            self.election_timer,
-        );
+        let mut draft = self.builder_for(schedule.clone(), rng);
         add_disk_stalls(&mut draft);
         let stalled = draft.finish();
         if keeps_guarantees(&schedule, &stalled) { stalled } else { schedule }
@@ -295,10 +277,7 @@ impl Schedules {
 
     fn nth_without_new_stalls(&self, number: u64) -> Scenario {
         if let Some(failovers) = &self.failovers {
-            return failovers.generate(
-                self.new_builder(RandomStream::of(self.seed_for(number), RandomSource::Search, 12, 0)),
-                number,
-            );
+            return failovers.generate(self.new_builder(number, 12), number);
         }
         if let Some(swept) = sweep_index(number) {
             return self.nth_sweep_schedule(swept);
@@ -325,8 +304,7 @@ impl Schedules {
 
     /// Generates the short schedule with the given number. Short schedules have their own numbering.
     pub(crate) fn nth_short_schedule(&self, number: u64) -> Scenario {
-        let mut draft =
-            self.new_builder(RandomStream::of(self.seed_for(number), RandomSource::Search, 11, 0));
+        let mut draft = self.new_builder(number, 11);
         short_schedules::generate(
             &mut draft,
             number,
@@ -338,8 +316,7 @@ impl Schedules {
 
     fn nth_random_schedule(&self, number: u64) -> Scenario {
         let seed = self.seed_for(number);
-        let mut draft = self.new_builder(RandomStream::of(seed, RandomSource::Search, 0, 0));
-        draft.randomize_duration();
+        let mut draft = self.builder_with_random_duration(number, 0);
         draft.perturb_original_events();
         match draft.rng.below(10) {
             0..2 => {

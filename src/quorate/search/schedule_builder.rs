@@ -104,6 +104,13 @@ impl ScheduleBuilder {
         self.add_unrounded_fault(kind, self.round_time(from), self.round_time(until));
     }
 
+    /// Partitions `group` from the other nodes between `from` and `until`.
+    pub(super) fn isolate_group(&mut self, group: NodeSet, from: u64, until: u64) {
+        if group != self.all_nodes() {
+            self.add_fault(FaultKind::Partition { groups: vec![group] }, from, until);
+        }
+    }
+
     /// Adds a fault without rounding its times, if the schedule [allows](Self::constrain_fault) it.
     pub(super) fn add_unrounded_fault(&mut self, kind: FaultKind, from: u64, until: u64) {
         if self.scenario.faults.len() < FAULTS_MAX
@@ -236,11 +243,7 @@ impl ScheduleBuilder {
     pub(super) fn send_write(&mut self, node: NodeId, at: u64) {
         let at = Time(self.round_time(at));
         if at.0 < self.duration_us() {
-            self.generated_value_count += 1;
-            let op = Op::Write {
-                key: Default::default(),
-                value: Value(INJECTED_VALUE_BASE + self.generated_value_count),
-            };
+            let op = Op::Write { key: Default::default(), value: self.new_value() };
             self.add_manual_action(ManualAction::Propose { node, op, at });
         }
     }

@@ -124,13 +124,13 @@ impl ShortScheduleBuilder<'_> {
             let group = self.pick_voters(actor, rival);
             let elected = self.elect(actor, turn, now);
             if turn < unfinished {
-                self.isolate_group(group, now, elected);
+                self.builder.isolate_group(group, now, elected);
                 self.maybe_send_write(actor, elected);
                 now = elected + 2 * self.builder.time_unit_us;
-                self.isolate_group(NodeSet::only(actor), elected, now);
+                self.builder.isolate_group(NodeSet::only(actor), elected, now);
             } else {
                 let end = self.send_client_requests(actor, rival, elected);
-                self.isolate_group(group, now, end);
+                self.builder.isolate_group(group, now, end);
                 now = end;
             }
         }
@@ -189,12 +189,6 @@ impl ShortScheduleBuilder<'_> {
         now += self.builder.random_duration_in_quarter_delays(8, 32);
         self.maybe_send_read(rival, now - unit);
         now
-    }
-
-    fn isolate_group(&mut self, group: NodeSet, from: u64, until: u64) {
-        if group != self.builder.all_nodes() {
-            self.builder.add_fault(FaultKind::Partition { groups: vec![group] }, from, until);
-        }
     }
 
     fn restart(&mut self, node: NodeId, at: u64) {

@@ -157,27 +157,20 @@ impl Shrinker {
     }
 
     fn start_next_candidate(&mut self) {
-        if self.tries >= TRIES_MAX {
+        // The first candidate is the original counterexample.
+        let is_original = self.best_event_count == u32::MAX;
+        let next = match is_original {
+            true => (self.tries == 0).then(|| self.best.clone()),
+            false if self.tries >= TRIES_MAX => None,
+            false => self.cursor.next(&self.best),
+        };
+        let Some(candidate) = next else {
             self.done = true;
             return;
-        }
-        // The first candidate is the original counterexample.
-        let candidate = if self.best_event_count == u32::MAX {
-            if self.tries > 0 {
-                self.done = true;
-                return;
-            }
-            self.best.clone()
-        } else {
-            match self.cursor.next(&self.best) {
-                None => {
-                    self.done = true;
-                    return;
-                }
-                Some(candidate) if candidate == self.best || !self.preserves_conditions(&candidate) => return,
-                Some(candidate) => candidate,
-            }
         };
+        if !is_original && (candidate == self.best || !self.preserves_conditions(&candidate)) {
+            return;
+        }
         self.tries += 1;
         self.current_run = Some(CandidateRun {
             run: candidate.run(),

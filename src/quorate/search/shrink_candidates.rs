@@ -195,19 +195,15 @@ fn without_event_pair(best: &Scenario, index: usize) -> Option<Scenario> {
 /// Returns the scenario without the events at the given indices. Faults, manual actions, changes and lies
 /// are indexed together in time order.
 fn without_events(best: &Scenario, removed: &[usize]) -> Scenario {
-    let mut order: Vec<(Time, usize)> = Vec::with_capacity(removable_event_count(best));
-    order.extend(best.faults.iter().enumerate().map(|(index, fault)| (fault.from, index)));
-    let faults = best.faults.len();
-    let actions = best.manual_actions.iter().enumerate();
-    order.extend(actions.map(|(index, action)| (action.at().unwrap_or(Time(0)), faults + index)));
-    let changes = best
-        .changes
+    let times = best
+        .faults
         .iter()
-        .map(|change| change.at)
-        .chain(best.settings_changes.iter().map(|change| change.at));
-    let actions = best.manual_actions.len();
-    order.extend(changes.enumerate().map(|(index, at)| (at, faults + actions + index)));
-    order.extend((order.len()..removable_event_count(best)).map(|lie| (Time(0), lie)));
+        .map(|fault| fault.from)
+        .chain(best.manual_actions.iter().map(|action| action.at().unwrap_or(Time(0))))
+        .chain(best.changes.iter().map(|change| change.at))
+        .chain(best.settings_changes.iter().map(|change| change.at))
+        .chain(best.lies.iter().map(|_| Time(0)));
+    let mut order: Vec<(Time, usize)> = times.zip(0..).collect();
     order.sort_unstable();
     let mut removed: Vec<usize> =
         removed.iter().filter_map(|at| order.get(*at)).map(|(_, index)| *index).collect();

@@ -25,7 +25,7 @@ const LOOKAHEAD_SLICES_MAX: u32 = 8;
 const WORK_PER_SLICE: u32 = 5_000;
 
 /// Simulates the scenario until it ends or has been advanced `slices` times by `WORK_PER_SLICE`.
-fn run_bounded(scenario: &Scenario, slices: u32) -> Box<dyn SimulatedRun> {
+pub(super) fn run_bounded(scenario: &Scenario, slices: u32) -> Box<dyn SimulatedRun> {
     let mut run = scenario.run();
     for _ in 0..slices {
         if run.advance(WORK_PER_SLICE) != Progress::Running {
@@ -58,25 +58,9 @@ pub(super) fn count_distinct_histories(scenario: &Scenario, at: u64) -> (usize, 
 pub(super) fn find_notable_events(scenario: &Scenario) -> Vec<NotableEvent> {
     let run = run_bounded(scenario, TRIAL_SLICES_MAX);
     let (trace, spec) = (run.trace(), scenario.spec());
-    let records = trace.records().iter().filter(|record| match record.kind {
-        RecordKind::Role | RecordKind::Decide => true,
-        RecordKind::Because => trace.notice(record, spec) == NoticeLevel::Notable,
-        RecordKind::Send
-        | RecordKind::Arrive
-        | RecordKind::Vanish
-        | RecordKind::Timer
-        | RecordKind::Written
-        | RecordKind::Boot
-        | RecordKind::Crash
-        | RecordKind::Pause
-        | RecordKind::Resume
-        | RecordKind::Level
-        | RecordKind::Fault
-        | RecordKind::Call
-        | RecordKind::Return
-        | RecordKind::Unheard
-        | RecordKind::Hand
-        | RecordKind::Change => false,
+    let records = trace.records().iter().filter(|record| {
+        matches!(record.kind, RecordKind::Role | RecordKind::Decide)
+            || record.kind == RecordKind::Because && trace.notice(record, spec) == NoticeLevel::Notable
     });
     let mut events: Vec<NotableEvent> =
         records.map(|record| NotableEvent { at: record.at(), node: record.node }).collect();

@@ -1,14 +1,13 @@
 //! Summarises the events, messages and leaders of a trial run, so that the search can choose where to inject faults.
 
+use super::targeted_faults::run_bounded;
 use crate::model::{Fact, Key, MessageTone, NodeId, NoticeLevel, Op, Time, Value};
 use crate::scenario::Scenario;
-use crate::sim::{MessageName, Progress, Record, RecordDetail, RecordKind, SimulatedRun, Trace};
+use crate::sim::{MessageName, Record, RecordDetail, RecordKind, Trace};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// The maximum number of simulator calls, of `WORK_PER_SLICE` each, in a trial run, because a scenario may be very
-/// expensive to simulate.
+/// The maximum number of simulator calls in a trial run, because a scenario may be very expensive to simulate.
 const TRIAL_WORK_SLICES_MAX: u32 = 8;
-const WORK_PER_SLICE: u32 = 5_000;
 
 /// Identifies a kind of event. It packs the rule that fired, the node's role and the triggering message or timer
 /// into one number.
@@ -79,16 +78,7 @@ fn fired_timer(record: &Record) -> Option<u8> {
 impl TrialRunSummary {
     /// Runs a scenario and summarises the run.
     pub(super) fn from_scenario(scenario: &Scenario) -> Self {
-        let mut run = scenario.run();
-        for _ in 0..TRIAL_WORK_SLICES_MAX {
-            if run.advance(WORK_PER_SLICE) != Progress::Running {
-                break;
-            }
-        }
-        Self::from_run(&*run, scenario)
-    }
-
-    fn from_run(run: &dyn SimulatedRun, scenario: &Scenario) -> Self {
+        let run = run_bounded(scenario, TRIAL_WORK_SLICES_MAX);
         let (trace, spec, nodes) = (run.trace(), scenario.spec(), scenario.instances());
         let mut trial = Self { has_violation: !run.violations().is_empty(), ..Self::default() };
         let (mut roles, mut epochs) = (vec![0u8; nodes], vec![0u32; nodes]);

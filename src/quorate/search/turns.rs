@@ -119,7 +119,6 @@ impl LeadershipTurnGenerator {
             return begin;
         }
         let mut now = begin;
-        let everyone = draft.all_nodes();
         let place = if draft.one_in(8) { draft.rng.below(8) } else { turn } as usize % self.contenders.len();
         let Contender { node: actor, initially_reachable, .. } = self.contenders[place];
         let mut group = if draft.one_in(8) { random_near_quorum(draft, actor) } else { initially_reachable };
@@ -131,7 +130,7 @@ impl LeadershipTurnGenerator {
         // Long enough for one round trip.
         let more = draft.rng.below(4) / 3;
         let end = now + draft.random_duration_in_quarter_delays(10 + 4 * more, 10 + 4 * more);
-        isolate_group(draft, everyone, group, now, end);
+        draft.isolate_group(group, now, end);
         now = draft.round_time(end);
         if draft.rng.below(10) < self.crash_chance_tenths {
             // Only for a short time, so that the node returns while its unfinished work still matters.
@@ -144,7 +143,7 @@ impl LeadershipTurnGenerator {
             let units = [1, 2, 4, 6][draft.rng.below(4) as usize];
             let end = now + draft.random_duration_in_quarter_delays(4 * units, 4 * units);
             let group = self.contenders[place].random_small_group(draft);
-            isolate_group(draft, everyone, group, now, end);
+            draft.isolate_group(group, now, end);
             match draft.rng.below(4) {
                 0 => draft.send_write(actor, now),
                 1 => draft.fire_random_timer(actor, now),
@@ -157,12 +156,5 @@ impl LeadershipTurnGenerator {
             draft.add_fault(FaultKind::crash(actor), now, back);
         }
         now
-    }
-}
-
-/// Partitions `group` from the other nodes between `from` and `until`.
-fn isolate_group(draft: &mut ScheduleBuilder, everyone: NodeSet, group: NodeSet, from: u64, until: u64) {
-    if group != everyone {
-        draft.add_fault(FaultKind::Partition { groups: vec![group] }, from, until);
     }
 }

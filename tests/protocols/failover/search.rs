@@ -167,7 +167,8 @@ fn nothing_promised_breaks(seed: u64, schedules: u64) {
         ..Options::default()
     };
     let found = safe().into_iter().filter_map(|(around, _)| search(&around, options.clone()));
-    let told = found.map(|found| format!("{} {}", found.sentence(Lang::En), to_json(&shrunk(&found))));
+    let told = found
+        .map(|found| format!("{} {}", found.violation.witness.sentence(Lang::En), to_json(&shrunk(&found))));
     assert_eq!(told.collect::<Vec<_>>().join("\n"), "");
 }
 
