@@ -145,11 +145,7 @@ fn unedited_thresholds(original: &Scenario, copy: &Scenario) -> Vec<u32> {
 
 /// Groups the faults so that each site-wide fault forms one group.
 fn fault_groups(scenario: &Scenario) -> Vec<Vec<Fault>> {
-    let (mut entries, mut groups) = (scenario.faults.clone(), Vec::new());
-    while !entries.is_empty() {
-        groups.push(entries.drain(..scenario.site_fault_len(&entries)).collect());
-    }
-    groups
+    scenario.fault_groups(&scenario.faults).map(<[Fault]>::to_vec).collect()
 }
 
 /// Returns the items that differ. A removed item and an added one that are alike count as one changed item.

@@ -50,6 +50,15 @@ impl Scenario {
             .map_or(1, |site| site.nodes.len())
     }
 
+    /// Groups faults as a file lists them, so that a fault of a whole site is one group.
+    pub(super) fn fault_groups<'a>(&self, mut faults: &'a [Fault]) -> impl Iterator<Item = &'a [Fault]> {
+        std::iter::from_fn(move || {
+            let (group, rest) = faults.split_at_checked(self.site_fault_len(faults))?;
+            faults = rest;
+            Some(group)
+        })
+    }
+
     /// Returns the index range of the site-wide fault that includes the fault at `place`, or just that index for
     /// other faults.
     #[must_use]

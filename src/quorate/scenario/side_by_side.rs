@@ -15,6 +15,7 @@ use crate::model::{COPIES, SettingValue, Settings};
 use crate::quorum::{Rule, find_disjoint_quorums};
 use crate::sim::{Fault, ManualAction, Network, PlannedReconfiguration, SettingsChange};
 use serde_json::Value;
+use std::mem::swap;
 
 /// The configuration of the second protocol in a side-by-side scenario.
 #[derive(Clone, Debug, PartialEq)]
@@ -232,40 +233,22 @@ impl Scenario {
     /// Returns a copy with the two protocols swapped, or `None` if there is no second protocol.
     #[must_use]
     pub fn swapped(&self) -> Option<Self> {
-        let SecondProtocol {
-            entry,
-            thresholds,
-            quorums,
-            settings,
-            timers_by_hand,
-            changes,
-            settings_changes,
-            manual_actions,
-            claims,
-            fork,
-        } = (**self.beside.as_ref()?).clone();
-        let own = |Fork { name, weights, faults }| {
-            let fork = Fork { name, weights: self.weights.clone(), faults: self.faults.clone() };
-            (weights, faults, Some(fork))
-        };
-        let (weights, faults, fork) =
-            fork.map_or_else(|| (self.weights.clone(), self.faults.clone(), None), own);
-        let mut other = Self {
-            weights,
-            faults,
-            entry,
-            thresholds,
-            quorums,
-            settings,
-            timers_by_hand,
-            changes,
-            settings_changes,
-            manual_actions,
-            claims,
-            as_written: self.as_written.swapped(),
-            ..self.clone()
-        };
-        other.beside = Some(Box::new(SecondProtocol { fork, ..SecondProtocol::from_scenario(self.clone()) }));
+        let mut second = self.beside.clone()?;
+        let mut other = Self { as_written: self.as_written.swapped(), ..self.clone() };
+        swap(&mut other.entry, &mut second.entry);
+        swap(&mut other.thresholds, &mut second.thresholds);
+        swap(&mut other.quorums, &mut second.quorums);
+        swap(&mut other.settings, &mut second.settings);
+        swap(&mut other.timers_by_hand, &mut second.timers_by_hand);
+        swap(&mut other.changes, &mut second.changes);
+        swap(&mut other.settings_changes, &mut second.settings_changes);
+        swap(&mut other.manual_actions, &mut second.manual_actions);
+        swap(&mut other.claims, &mut second.claims);
+        if let Some(fork) = &mut second.fork {
+            swap(&mut other.weights, &mut fork.weights);
+            swap(&mut other.faults, &mut fork.faults);
+        }
+        other.beside = Some(second);
         Some(other)
     }
 

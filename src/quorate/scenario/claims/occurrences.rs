@@ -16,7 +16,7 @@ pub(in crate::scenario) type Occurrence = (Time, u32, Option<NodeId>);
 const RECORDS_PER_SLICE: usize = 1_000;
 
 /// An index of the events in a run that a set of claims counts.
-#[derive(Debug)]
+#[derive(Debug, Default)]
 pub struct OccurrenceIndex {
     lists_by_pattern: Vec<OccurrenceList>,
     /// The kinds of trace record to scan for the claims, apart from the records of fired protocol rules.
@@ -43,12 +43,7 @@ impl OccurrenceIndex {
     /// Starts indexing a run. The index supports `claims`, and any claims that differ from them only in their bounds.
     #[must_use]
     pub fn new(claims: &[Claim], run: &dyn SimulatedRun) -> Self {
-        let mut census = Self {
-            lists_by_pattern: Vec::new(),
-            needed_record_kinds: Vec::new(),
-            needed_rules: Vec::new(),
-            scan_position: 0,
-        };
+        let mut census = Self::default();
         for Claim { what, .. } in claims {
             if census.lists_by_pattern.iter().any(|list| list.pattern == *what) {
                 continue;

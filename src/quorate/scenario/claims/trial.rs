@@ -101,7 +101,7 @@ impl GoalTrial {
     pub fn simplest_defeat(&self) -> Option<(&Scenario, &Defeat)> {
         let lost =
             self.scenarios.iter().zip(&self.defeats).filter_map(|(run, own)| Some((run, own.as_ref()?)));
-        lost.min_by_key(|(run, _)| run.count_faults(&run.faults))
+        lost.min_by_key(|(run, _)| run.fault_groups(&run.faults).count())
     }
 }
 

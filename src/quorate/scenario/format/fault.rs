@@ -202,12 +202,11 @@ forms! {
             Ok(faults)
         };
         write(faults, run) => {
-            let (mut items, mut rest) = (Vec::new(), faults.as_slice());
-            while let Some(first) = rest.first() {
-                let count = run.site_fault_len(rest);
-                let site = first.kind.node().filter(|_| count > 1).map(|node| first.with_kind(first.kind.with_node(site_id_of(node))));
+            let mut items = Vec::new();
+            for group in run.fault_groups(faults) {
+                let first = &group[0];
+                let site = first.kind.node().filter(|_| group.len() > 1).map(|node| first.with_kind(first.kind.with_node(site_id_of(node))));
                 items.push(FaultForm.write(&WrittenFault::new(site.unwrap_or_else(|| first.clone())), run));
-                rest = &rest[count..];
             }
             Json::List(items)
         };

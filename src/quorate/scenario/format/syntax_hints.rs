@@ -12,8 +12,7 @@ pub(crate) fn looks_like_document(text: &str) -> bool {
 /// Returns the byte offset of a parse error.
 pub(crate) fn error_offset(text: &str, error: &serde_json::Error) -> usize {
     let line: usize = text.split_inclusive('\n').take(error.line().saturating_sub(1)).map(str::len).sum();
-    let place = (line + error.column()).saturating_sub(1);
-    (0..=place).rfind(|place| text.is_char_boundary(*place)).unwrap_or(0)
+    text.floor_char_boundary((line + error.column()).saturating_sub(1))
 }
 
 /// Names the likely cause of a parse error, worded to follow "but got". Returns `None` if the cause is not recognised.

@@ -1,6 +1,6 @@
 //! Writes JSON with its fields in insertion order, either compactly for links or indented for files.
 
-use crate::model::{NodeId, Span, SpanRange};
+use crate::model::{Span, SpanRange};
 use serde_json::Value;
 use std::borrow::Cow;
 use std::fmt::Write as _;
@@ -163,12 +163,6 @@ fn quoted(text: &str) -> String {
 impl From<OrderedJsonObject> for Json {
     fn from(object: OrderedJsonObject) -> Self {
         Self::Object(object)
-    }
-}
-
-impl From<NodeId> for Json {
-    fn from(node: NodeId) -> Self {
-        node.to_string().into()
     }
 }
 

@@ -92,8 +92,7 @@ impl Scenario {
         for (node, name) in nodes.iter().zip(free).filter(|_| !student.is_empty()) {
             name.clone_into(&mut self.names[node.index()]);
         }
-        let named = self.names.iter().rposition(|name| !name.is_empty());
-        self.names.truncate(named.map_or(0, |last| last + 1));
+        crate::scenario::trim_per_node_values(&mut self.names, self.weights.len());
     }
 
     /// Whether the story has a question or a goal.

@@ -85,16 +85,7 @@ impl Scenario {
         let own = Vec::from_iter(own.cloned());
         let has_other_kind = own.iter().any(|fault| !goal.fault_kinds.contains(&fault.kind.name()));
         !goal.fault_kinds.is_empty() && has_other_kind
-            || goal.fault_limit.is_some_and(|most| copy.count_faults(&own) > most as usize)
-    }
-
-    /// Counts faults as a file lists them, so that a fault of a whole site is one.
-    pub(crate) fn count_faults(&self, mut faults: &[crate::sim::Fault]) -> usize {
-        let mut count = 0;
-        while !faults.is_empty() {
-            (count, faults) = (count + 1, &faults[self.site_fault_len(faults)..]);
-        }
-        count
+            || goal.fault_limit.is_some_and(|most| copy.fault_groups(&own).count() > most as usize)
     }
 
     /// Returns the choice and the edits with which the reader made `copy`, in the form of a solution. Returns `None` if
