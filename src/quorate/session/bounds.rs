@@ -25,10 +25,6 @@ fn clamp_ppm(ppm: u32) -> u32 {
     ppm.min(1_000_000)
 }
 
-fn clamp_span(span: Span, least: Span, most: Span) -> Span {
-    span.clamp(least, most)
-}
-
 /// Adapts a weight change to a scenario with the weights `own` and the protocol `spec`. Nodes that the change does not
 /// cover keep their weights.
 pub(super) fn clamp_weight_change(
@@ -55,8 +51,8 @@ pub(super) fn clamp_weight_change(
 
 /// Clamps both ends of a range and puts them in order.
 pub(super) fn clamp_range(range: SpanRange, least: Span, most: Span) -> SpanRange {
-    let low = clamp_span(range.least, least, most);
-    SpanRange { least: low, most: clamp_span(range.most, low, most) }
+    let low = range.least.clamp(least, most);
+    SpanRange { least: low, most: range.most.clamp(low, most) }
 }
 
 fn clamp_time(at: Time) -> Time {
@@ -143,7 +139,7 @@ pub(super) fn clamp_client(plan: &ClientPlan, nodes: usize) -> ClientPlan {
         cas: plan.cas.min(100 - reads),
         key: plan.key,
         keys: plan.keys.clamp(1, KEYS_MAX),
-        retry: clamp_span(plan.retry, RETRY_TIMEOUT_MIN, DURATION_MAX),
+        retry: plan.retry.clamp(RETRY_TIMEOUT_MIN, DURATION_MAX),
     }
 }
 

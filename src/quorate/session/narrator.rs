@@ -169,11 +169,6 @@ impl Narrator {
 
     /// Estimates the time to watch the narration without its goals, rounded to 10 seconds.
     pub(super) fn estimated_seconds(&self, scenario: &Scenario, run: &dyn SimulatedRun, lang: Lang) -> u32 {
-        let is_goal = |stop: &&NarrationStep| {
-            let story_step =
-                stop.said.story_step_index().and_then(|story_step| scenario.story.get(story_step));
-            story_step.is_some_and(|story_step| matches!(story_step.task, ReaderTask::Reach(_)))
-        };
         // Use an average, because automatic narration may have hundreds of captions of similar length.
         let reading = |stop: &NarrationStep| {
             if matches!(stop.said, NarrationSubject::Plain(_)) {
@@ -186,26 +181,27 @@ impl Narrator {
             .narration
             .steps()
             .iter()
-            .filter(|stop| !is_goal(stop))
+            .filter(|stop| goal_index(stop, scenario).is_none())
             .map(|stop| reading(stop) + AVERAGE_STEP_GAP_MS);
         ((told.sum::<f64>() / 1e4).round() as u32 * 10).max(10)
     }
 
     /// Returns the current step's unanswered question, with its story step index.
     pub(super) fn pending_question<'a>(&self, scenario: &'a Scenario) -> Option<(usize, &'a Question)> {
-        let story_step = self.current_step()?.said.story_step_index()?;
-        match &scenario.story.get(story_step)?.task {
-            ReaderTask::Answer(question) if !self.answers.contains_key(&story_step) => {
-                Some((story_step, question))
-            }
-            ReaderTask::Answer(_) | ReaderTask::Listen | ReaderTask::Reach(_) => None,
-        }
+        self.open_question(self.current_step()?, scenario)
+    }
+
+    fn open_question<'a>(
+        &self,
+        stop: &NarrationStep,
+        scenario: &'a Scenario,
+    ) -> Option<(usize, &'a Question)> {
+        question_of(stop, scenario).filter(|(story_step, _)| !self.answers.contains_key(story_step))
     }
 
     /// Returns the story step index of the current step, if that step is a goal.
     pub(super) fn current_goal_index(&self, scenario: &Scenario) -> Option<usize> {
-        let story_step = self.current_step()?.said.story_step_index()?;
-        matches!(scenario.story.get(story_step)?.task, ReaderTask::Reach(_)).then_some(story_step)
+        goal_index(self.current_step()?, scenario)
     }
 
     /// Records the answer to the question at which the run waits, and leaves time to read the explanation.
@@ -247,17 +243,7 @@ impl Narrator {
 
     /// Returns the first unanswered question at or after the current step.
     pub(super) fn next_question(&self, scenario: &Scenario) -> Option<&NarrationStep> {
-        let asks = |story_step: usize| {
-            scenario
-                .story
-                .get(story_step)
-                .is_some_and(|story_step| matches!(story_step.task, ReaderTask::Answer(_)))
-        };
-        let is_open = |stop: &&NarrationStep| {
-            stop.said
-                .story_step_index()
-                .is_some_and(|story_step| asks(story_step) && !self.answers.contains_key(&story_step))
-        };
+        let is_open = |stop: &&NarrationStep| self.open_question(stop, scenario).is_some();
         // Ignore earlier questions, because the reader has already passed them.
         self.narration.steps().iter().skip(self.step_index).find(is_open)
     }
@@ -281,11 +267,7 @@ impl Narrator {
         let stop = *self.current_step()?;
         let mut caption = self.caption(&stop, scenario, run, lang);
         let (mut answer, mut ask) = (None, None);
-        let story_step = stop.said.story_step_index();
-        if let Some(story_step) = story_step
-            && let Some(ReaderTask::Answer(question)) =
-                scenario.story.get(story_step).map(|story_step| &story_step.task)
-        {
+        if let Some((story_step, question)) = question_of(&stop, scenario) {
             answer = self.answers.get(&story_step).copied();
             ask = Some(question.clone());
             if answer.is_some() && !question.then.get(lang).is_empty() {
@@ -298,6 +280,18 @@ impl Narrator {
         let (place, is_goal) = (self.step_index, self.current_goal_index(scenario).is_some());
         Some(NarrationView { stop, caption, ask, answer, show, place, stops, is_goal })
     }
+}
+
+/// Returns the question that a narration step asks, with its story step index.
+fn question_of<'a>(stop: &NarrationStep, scenario: &'a Scenario) -> Option<(usize, &'a Question)> {
+    let index = stop.said.story_step_index()?;
+    let ReaderTask::Answer(question) = &scenario.story.get(index)?.task else { return None };
+    Some((index, question))
+}
+
+fn goal_index(stop: &NarrationStep, scenario: &Scenario) -> Option<usize> {
+    let index = stop.said.story_step_index()?;
+    matches!(scenario.story.get(index)?.task, ReaderTask::Reach(_)).then_some(index)
 }
 
 /// The caption of the current narration step, with everything that is displayed alongside it.

@@ -7,17 +7,11 @@ use crate::sim::FaultKind;
 
 /// Adapts all weight changes to the current number of nodes and phases.
 fn resize_weight_changes(scenario: &mut Scenario) {
-    let (weights, spec) = (&scenario.weights, scenario.spec());
-    scenario
-        .changes
-        .iter_mut()
-        .for_each(|change| *change = bounds::clamp_weight_change(change, weights, spec));
-    if let Some(beside) = &mut scenario.beside {
-        let spec = beside.entry.spec;
-        beside
-            .changes
-            .iter_mut()
-            .for_each(|change| *change = bounds::clamp_weight_change(change, weights, spec));
+    let second = scenario.beside.as_deref_mut().map(|beside| (beside.entry, &mut beside.changes));
+    for (entry, changes) in second.into_iter().chain([(scenario.entry, &mut scenario.changes)]) {
+        for change in changes {
+            *change = bounds::clamp_weight_change(change, &scenario.weights, entry.spec);
+        }
     }
 }
 

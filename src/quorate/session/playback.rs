@@ -104,9 +104,7 @@ impl PlaybackState {
         let slow = next.map_or(run.end(), |stop| slowdown_start(run, stop));
         let auto = auto_ratio(frame, run);
         if now >= slow {
-            self.ratio = auto;
-            self.position_us += clamp_tick_ms(wall_ms) * 1e3 * auto;
-            return Time(self.position_us as u64);
+            return self.advance(wall_ms, auto);
         }
         self.ratio = auto.max(fast_forward_speed(last.map_or(Time(0), |stop| stop.at), slow));
         self.position_us = (self.position_us + clamp_tick_ms(wall_ms) * 1e3 * self.ratio).min(slow.0 as f64);

@@ -174,16 +174,13 @@ fn loss_sentence(why: LossReason) -> Text {
 /// Returns whether a node changes its role, and not only its epoch, within the given records.
 fn takes_new_role(run: &dyn SimulatedRun, indices: &Range<usize>) -> bool {
     let records = run.trace().records();
-    let role = |record: &Record| {
-        if let RecordDetail::Role { role, .. } = record.detail() { Some(role) } else { None }
-    };
     records[indices.clone()].iter().filter(|record| record.kind == RecordKind::Role).any(|new| {
         let old = run.trace().last(
             0..indices.start,
             &RecordFilter::of(&[RecordKind::Role]).at(new.node),
             &mut |_, _| true,
         );
-        old.is_some_and(|old| role(&records[old]) != role(new))
+        old.is_some_and(|old| records[old].role() != new.role())
     })
 }
 

@@ -164,20 +164,9 @@ pub(in crate::session) fn add_manual_action(scenario: &mut Scenario, action: &Ma
 ///
 /// Of every `clients + 1` consecutive values, each client uses one, and the last is reserved for manual requests.
 fn fresh_value(scenario: &Scenario) -> Value {
-    let used: BTreeSet<Value> = scenario
-        .manual_actions
-        .iter()
-        .filter_map(|action| match action {
-            ManualAction::Propose { op, .. } => op.value(),
-            ManualAction::Drop { .. }
-            | ManualAction::Deliver { .. }
-            | ManualAction::Hold { .. }
-            | ManualAction::Delay { .. }
-            | ManualAction::Duplicate { .. }
-            | ManualAction::Timeout { .. }
-            | ManualAction::PutOff { .. } => None,
-        })
-        .collect();
+    let written =
+        |action: &ManualAction| if let ManualAction::Propose { op, .. } = action { op.value() } else { None };
+    let used: BTreeSet<Value> = scenario.manual_actions.iter().filter_map(written).collect();
     let clients = scenario.clients.len() as u32;
     if scenario.consecutive_values {
         // Continue after the clients' values if they have request limits. Otherwise, start at “zaa”, which clients
