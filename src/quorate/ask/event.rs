@@ -4,18 +4,6 @@ use crate::model::{Arg, ArgKind, Command, Fact, Lang, NodeId, Span, Spec, write_
 use crate::sim::{MessageName, Record, RecordDetail, Trace};
 use serde_json::{Map, Value, json};
 
-/// Converts all records of a trace to JSON, in order.
-pub(super) fn trace_to_json<'a>(
-    trace: &'a Trace,
-    spec: &'a Spec,
-    lang: Lang,
-) -> impl Iterator<Item = Value> + 'a {
-    let records = move |event| trace.event(event).iter().map(move |record| (event, record));
-    (1..=trace.events())
-        .flat_map(records)
-        .map(move |(event, record)| record_to_json(trace, event, record, spec, lang))
-}
-
 pub(super) fn record_to_json(trace: &Trace, event: u32, record: &Record, spec: &Spec, lang: Lang) -> Value {
     let mut object = json!({
         "at": record.at().as_ms(),

@@ -123,24 +123,10 @@ impl VectorClocks {
     fn tick(&mut self, index: usize, record: &Record) -> String {
         let (kind, node) = (record.kind, record.node.to_string());
         let host = host_name(record);
-        let learnt = match kind {
-            RecordKind::Arrive | RecordKind::Vanish => {
-                record.sent().and_then(|sent| self.in_flight.remove(&sent))
-            }
-            RecordKind::Return => self.hosts.get(&node).cloned(),
-            RecordKind::Send
-            | RecordKind::Call
-            | RecordKind::Unheard
-            | RecordKind::Timer
-            | RecordKind::Because
-            | RecordKind::Role => None,
-            RecordKind::Decide
-            | RecordKind::Written
-            | RecordKind::Boot
-            | RecordKind::Crash
-            | RecordKind::Pause
-            | RecordKind::Resume => None,
-            RecordKind::Fault | RecordKind::Change | RecordKind::Hand | RecordKind::Level => None,
+        let learnt = match record.sent() {
+            Some(sent) => self.in_flight.remove(&sent),
+            None if kind == RecordKind::Return => self.hosts.get(&node).cloned(),
+            None => None,
         };
         let own = self.hosts.entry(host.clone()).or_default();
         // A lost message does not pass on its sender's clock.

@@ -201,7 +201,13 @@ impl Run {
     /// Returns each trace record as a JSON object. All objects have `at` (ms), `event` (counted from 1), `kind`,
     /// `node` and `line`. The other fields depend on the kind.
     pub fn events(&self, lang: Lang) -> impl Iterator<Item = Value> {
-        event::trace_to_json(self.cluster.trace(), self.cluster.spec(), lang)
+        let (trace, spec) = (self.cluster.trace(), self.cluster.spec());
+        (1..=trace.events()).flat_map(move |event| {
+            trace
+                .event(event)
+                .iter()
+                .map(move |record| event::record_to_json(trace, event, record, spec, lang))
+        })
     }
 }
 

@@ -4,22 +4,16 @@ use crate::model::Fact;
 use crate::model::rounds::RequiredReplies;
 use crate::rounds::{Round, Rounds};
 use crate::sim::SimulatedRun;
-use serde::ser::{Serialize, SerializeMap, Serializer};
+use serde::{Serialize, Serializer};
 use serde_json::{Value, json};
 
-/// A JSON object that keeps its fields in order.
-struct OrderedObject<T>(Vec<(String, T)>);
-
-impl<T: Serialize> Serialize for OrderedObject<T> {
-    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        let mut map = serializer.serialize_map(Some(self.0.len()))?;
-        self.0.iter().try_for_each(|(name, value)| map.serialize_entry(name, value))?;
-        map.end()
-    }
+/// Writes pairs as a JSON object that keeps their order.
+fn as_object<S: Serializer>(fields: &[(String, &str)], serializer: S) -> Result<S::Ok, S::Error> {
+    serializer.collect_map(fields.iter().map(|(name, value)| (name, value)))
 }
 
 /// The JSON representation of a round. `docs/book/en/reference/verdicts.md` describes the fields.
-#[derive(serde::Serialize)]
+#[derive(Serialize)]
 struct RoundJson {
     at: f64,
     until: f64,
@@ -28,7 +22,8 @@ struct RoundJson {
     result: Option<&'static str>,
     votes: Option<u32>,
     needed: Option<u32>,
-    answers: OrderedObject<&'static str>,
+    #[serde(serialize_with = "as_object")]
+    answers: Vec<(String, &'static str)>,
     total: Option<u32>,
     phase: Option<&'static str>,
     args: Value,
@@ -84,9 +79,7 @@ fn round_to_json(rounds: &Rounds, round: &Round, run: &dyn SimulatedRun) -> Roun
         result: tally.map(|tally| tally.result.name()),
         votes: tally.map(|tally| tally.count.votes),
         needed: tally.map(|tally| tally.count.needed),
-        answers: OrderedObject(
-            answers.iter().map(|(node, answer, _)| (node.to_string(), answer.name())).collect(),
-        ),
+        answers: answers.iter().map(|(node, answer, _)| (node.to_string(), answer.name())).collect(),
         total: tally.map(|tally| tally.count.total),
         phase: phase.map(|phase| phase.id),
         args: word.zip(request).map_or(json!({}), |(word, fact)| {

@@ -59,11 +59,7 @@ impl SweepMetric {
             Self::Messages => figures.messages.into(),
             Self::Bytes => figures.bytes as f64,
             Self::Unavailable => figures.unavailable_us as f64 / 1e3,
-            Self::Outage => figures
-                .outages
-                .iter()
-                .map(|own| ((own.until - own.from) * 1e3).round() / 1e3)
-                .fold(0.0, f64::max),
+            Self::Outage => (figures.longest_outage_ms() * 1e3).round() / 1e3,
             Self::Elections => figures.elections?.into(),
             Self::Needless => figures.needless_elections?.into(),
         })

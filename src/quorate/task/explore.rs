@@ -5,7 +5,7 @@ use super::{TaskReport, TimeSlicedComputation};
 use crate::explore::{
     self, Bounds, Constants, Expect, ExplorationStatus, ExploreError, ExploredStep, Explorer, Limits, System,
 };
-use crate::model::{Lang, Text};
+use crate::model::Text;
 use crate::scenario::{LocalizedText, Scenario, from_json, to_json};
 use crate::search::{self, Unexplored};
 use crate::verdict::Judgement;
@@ -201,18 +201,15 @@ impl ExploreTask {
     fn describe_counterexample(&mut self) -> Vec<CounterexampleStep> {
         let Some(found) = self.explorer.violation() else { return Vec::new() };
         let path = self.explorer.path(found.state);
-        let in_each_language = |text: &dyn Fn(Lang) -> String| LocalizedText::each(text);
         let line = |step: &ExploredStep| CounterexampleStep {
             action: step.action.map_or_else(LocalizedText::default, |action| {
-                in_each_language(&|lang| self.explorer.action(action, lang))
+                LocalizedText::each(|lang| self.explorer.action(action, lang))
             }),
-            state: in_each_language(&|lang| self.explorer.show(&step.state, lang)),
+            state: LocalizedText::each(|lang| self.explorer.show(&step.state, lang)),
         };
         path.iter().map(line).collect()
     }
-}
 
-impl ExploreTask {
     /// Converts the shortest path to a violation into a scenario document.
     fn export_counterexample(&mut self) -> Option<Result<String, LocalizedText>> {
         let made = search::shortest_counterexample(&mut self.explorer, self.scenario.as_ref()?)?;
@@ -237,8 +234,8 @@ impl TimeSlicedComputation for ExploreTask {
         let (explorer, counts) = (&self.explorer, self.explorer.counts());
         let seen = |index| explorer.found().iter().any(|found| found.property == index);
         let properties = explorer.properties().iter().enumerate().map(|(index, property)| ExploredProperty {
-            name: localize(property.word.name),
-            statement: localize(property.word.statement),
+            name: property.word.name.into(),
+            statement: property.word.statement.into(),
             sometimes: property.expect == Expect::Sometimes,
             seen: seen(index),
         });
@@ -266,10 +263,6 @@ impl TimeSlicedComputation for ExploreTask {
             note: self.counterexample_json.as_ref().and_then(|made| made.as_ref().err().cloned()),
         })
     }
-}
-
-fn localize(text: Text) -> LocalizedText {
-    LocalizedText::from(text)
 }
 
 #[cfg(test)]

@@ -113,7 +113,7 @@ impl Task {
             TaskRequest::Systems(request) => systems::start_task(request),
             TaskRequest::Strategy(request) => strategy::start_task(request),
         };
-        Self(work.unwrap_or_else(|why| Box::new(RejectedTask(why))))
+        Self(work.unwrap_or_else(|why| Box::new(TaskReport::Refused(why))))
     }
 
     /// Works for at most a few milliseconds, and returns whether any work remains.
@@ -128,16 +128,14 @@ impl Task {
     }
 }
 
-/// A task that only reports why its request was invalid.
-struct RejectedTask(LocalizedText);
-
-impl TimeSlicedComputation for RejectedTask {
+/// A report is a task that has no work left.
+impl TimeSlicedComputation for TaskReport {
     fn advance(&mut self) -> bool {
         false
     }
 
     fn report(&self) -> TaskReport {
-        TaskReport::Refused(self.0.clone())
+        self.clone()
     }
 }
 

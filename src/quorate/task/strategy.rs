@@ -108,19 +108,9 @@ pub(super) fn start_task(
     // Some protocols also have nodes with another role, which never receive these requests.
     let rule = scenario.rules().into_iter().next().unwrap_or_else(|| scenario.rule());
     match best(&rule, workload_phases(scenario.spec()), &objective) {
-        Ok(Some(best)) => Ok(Box::new(best)),
+        Ok(Some(best)) => Ok(Box::new(TaskReport::Strategy(best))),
         Ok(None) => Err(words!("With this many crashes, there may be no quorum left.")),
         Err(_) => Err(words!("There are too many quorums to compute the optimal strategy.")),
-    }
-}
-
-impl TimeSlicedComputation for OptimalStrategy {
-    fn advance(&mut self) -> bool {
-        false
-    }
-
-    fn report(&self) -> TaskReport {
-        TaskReport::Strategy(self.clone())
     }
 }
 
