@@ -125,7 +125,7 @@ fn check_history(
     lang: Lang,
     out: &mut impl Write,
 ) -> Result<u8, CliError> {
-    let name = if path == Path::new("-") { "standard input".to_owned() } else { path.display().to_string() };
+    let name = input::display_name(path);
     let start = Instant::now();
     reject_scenario_argument(path, lang)?;
     let text = input::read(path, BYTES_MAX, lang)?;

@@ -42,7 +42,7 @@ impl InputFileKind {
 
     /// Guesses the intended kind of a file, which may still be invalid.
     pub(crate) fn detect(path: &Path, text: &str) -> Option<Self> {
-        let end = (0..=text.len().min(INSPECTED_BYTES_MAX)).rfind(|end| text.is_char_boundary(*end))?;
+        let end = text.floor_char_boundary(INSPECTED_BYTES_MAX);
         let (head, page) = (&text[..end], PageFormat::from_path(path));
         if page.is_some_and(|page| page.find_runs(head).is_ok_and(|runs| !runs.is_empty())) {
             return Some(Self::DocumentationPage);

@@ -54,7 +54,7 @@ impl ScriptMessage {
     }
 }
 
-fn classify_message(body: &Json) -> MessageTone {
+pub(crate) fn classify_message(body: &Json) -> MessageTone {
     match ["ok", "granted", "voteGranted", "vote_granted", "success"]
         .iter()
         .find_map(|field| body[field].as_bool())

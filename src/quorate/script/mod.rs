@@ -33,6 +33,8 @@ mod wire;
 pub(crate) use defect::exceeds_limit;
 pub(crate) use lines::defect_line;
 pub use lines::{defect, is_wall_clock_timeout, line_of, line_of_message};
+#[cfg(feature = "cli")]
+pub(crate) use message::classify_message;
 pub(crate) use spec::protocol_entry;
 
 /// The protocol ID of scripts in scenario files.

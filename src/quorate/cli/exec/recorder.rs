@@ -5,7 +5,7 @@ use super::clients::MaelstromRequest;
 use super::network::{DeliveryOutcome, Link};
 use super::wire::{Completion, NodeRoster, RegisterOperation, client_name};
 use crate::history::recording::{IN_FLIGHT_MAX, LINES_MAX, NAME_MAX, ROLE_OR_MESSAGE_CODES_MAX};
-use crate::model::{NodeId, NodeSet, Time};
+use crate::model::{MessageTone, NodeId, NodeSet, Time};
 use crate::scenario::{DURATION_MAX, FAULTS_MAX};
 use serde_json::{Map, Value, json};
 use std::collections::BTreeSet;
@@ -198,15 +198,12 @@ fn as_u32(value: &Value) -> Option<u32> {
 }
 
 fn classify_message(body: &Value) -> &'static str {
-    match ["ok", "granted", "voteGranted", "vote_granted", "success"]
-        .iter()
-        .find_map(|field| body[field].as_bool())
-    {
-        Some(true) => "yes",
-        Some(false) => "no",
-        None if body["type"] == "error" => "no",
-        None if body["type"] == "heartbeat" || body["entries"] == json!([]) => "routine",
-        None => "plain",
+    match crate::script::classify_message(body) {
+        MessageTone::Yes => "yes",
+        MessageTone::No => "no",
+        _ if body["type"] == "error" => "no",
+        MessageTone::Routine => "routine",
+        MessageTone::Plain => "plain",
     }
 }
 

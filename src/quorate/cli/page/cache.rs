@@ -6,9 +6,8 @@ use super::{PageBuildProfile, VARIABLE, build, contains_built_page};
 use crate::cli::{CliError, print_diagnostic};
 use crate::model::{Lang, said};
 use etcetera::base_strategy::{BaseStrategy, choose_native_strategy};
-use fs4::{FileExt, TryLockError};
 use std::collections::BTreeMap;
-use std::fs::{self, File};
+use std::fs::{self, File, TryLockError};
 use std::hash::{DefaultHasher, Hash, Hasher};
 use std::io;
 use std::path::{Path, PathBuf};
@@ -84,12 +83,12 @@ fn get_or_build(
 
     let lock = fs::create_dir_all(cache).and_then(|()| File::create(cache.with_extension("lock")));
     let lock = lock.map_err(unusable)?;
-    if let Err(TryLockError::WouldBlock) = FileExt::try_lock(&lock) {
+    if let Err(TryLockError::WouldBlock) = lock.try_lock() {
         print_diagnostic(&said!(
             lang,
             "waiting for another quorate process to finish building the playground."
         ));
-        FileExt::lock(&lock).map_err(unusable)?;
+        lock.lock().map_err(unusable)?;
     }
     if let Some(page) = cached() {
         return Ok(page);

@@ -221,12 +221,10 @@ pub(crate) fn attribute_errors(run: &EmbeddedRun, scenario: &Scenario, lang: Lan
         let message = said!(lang, "`{name}` is not an option. The options are: {list}.", name, list);
         EmbeddedRunError { offset: *offset, message }
     });
-    let invalid = invalid_attributes(&run.attributes, scenario).into_iter();
-    let invalid = invalid.map(|(attribute, error)| EmbeddedRunError {
-        offset: attribute.offset,
-        message: error.sentence(lang),
-    });
-    unknown.chain(invalid).chain(empty_range_error(&run.attributes, lang)).collect()
+    unknown
+        .chain(invalid_value_errors(&run.attributes, scenario, lang))
+        .chain(empty_range_error(&run.attributes, lang))
+        .collect()
 }
 
 /// Returns an error if `since` is after `at`.
@@ -245,11 +243,8 @@ fn empty_range_error(attributes: &[Attribute], lang: Lang) -> Option<EmbeddedRun
     Some(EmbeddedRunError { offset, message })
 }
 
-/// Returns the attributes that have invalid values, each with its error.
-fn invalid_attributes<'a>(
-    attributes: &'a [Attribute],
-    scenario: &Scenario,
-) -> Vec<(&'a Attribute, InputError)> {
+/// Returns an error for each attribute that has an invalid value.
+fn invalid_value_errors(attributes: &[Attribute], scenario: &Scenario, lang: Lang) -> Vec<EmbeddedRunError> {
     let expected = |Attribute { name, value, .. }: &Attribute| {
         let one_of = |values: &[&str]| {
             LocalizedText::each(|lang| said!(lang, "one of {list}", list = values.join(lang.marks().list)))
@@ -283,14 +278,14 @@ fn invalid_attributes<'a>(
             _ => None,
         }
     };
-    let error = |attribute: &'a Attribute| {
+    let error = |attribute: &Attribute| {
         let found = format!("“{}”", attribute.value);
         let error = InputError {
             path: attribute.name.clone(),
             expected: expected(attribute)?,
             found: FoundInput::Value(LocalizedText::new(found.clone(), found)),
         };
-        Some((attribute, error))
+        Some(EmbeddedRunError { offset: attribute.offset, message: error.sentence(lang) })
     };
     attributes.iter().filter_map(error).collect()
 }
