@@ -44,16 +44,8 @@ pub(super) fn HandOutDialogBody(props: &ClassDialogProps) -> Html {
     );
     let is_exercise = assigned_exercise(&link_and_handout.1).is_some();
     let findings = use_story_validation(host);
-    let as_page = {
-        let (host, link_and_handout) = (host.clone(), Rc::clone(&link_and_handout));
-        Callback::from(move |_: MouseEvent| {
-            save_page(
-                &host,
-                link_and_handout.0.clone(),
-                format!("{}-students", link_and_handout.1.spec().id),
-            );
-        })
-    };
+    let (link, name) = (link_and_handout.0.clone(), format!("{}-students", link_and_handout.1.spec().id));
+    let as_page = host.callback(move |host, _: MouseEvent| save_page(host, link.clone(), name.clone()));
     let as_package = {
         let (host, link_and_handout) = (host.clone(), Rc::clone(&link_and_handout));
         Callback::from(move |_: MouseEvent| {

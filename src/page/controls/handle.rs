@@ -188,10 +188,8 @@ pub(crate) fn DragHandle(props: &DragHandleProps) -> Html {
         })
     };
     let onfocus = move |_: FocusEvent| activate(drag.borrow().is_some());
-    let onkeydown = {
-        let host = host.clone();
-        move |event: KeyboardEvent| adjust_by_key(&host, parameter, &gestures, &event)
-    };
+    let onkeydown =
+        host.callback(move |host, event: KeyboardEvent| adjust_by_key(host, parameter, &gestures, &event));
     let unit = if parameter.fault().is_some() { 1_000 } else { 1 };
     let (value, range) = value_and_range(&host, parameter).unwrap_or((0, 0..=0));
     let [value, least, most] = [value, *range.start(), *range.end()].map(|value| (value / unit).to_string());

@@ -72,10 +72,9 @@ fn Conditions(props @ PanelProps { host, lang, .. }: &PanelProps) -> Html {
             .read(|session| condition.value_at(session.scenario_at_last_edit(), session.playhead_target()));
         let (text, scale) =
             (format!("{value}{unit}"), SliderScale::Linear { min: 0, max: condition.max() / step });
-        let performer = host.clone();
-        let on_change = move |(steps, gesture): (u64, u32)| {
-            performer.perform(Command::edit(Edit::Condition(condition, steps * step), Some(gesture)));
-        };
+        let on_change = host.callback(move |host, (steps, gesture): (u64, u32)| {
+            host.perform(Command::edit(Edit::Condition(condition, steps * step), Some(gesture)));
+        });
         html! {
             <div>
                 <span aria-hidden="true">{ name.get(lang) }</span>

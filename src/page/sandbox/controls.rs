@@ -55,8 +55,7 @@ pub(crate) fn end_of_tour_action(host: &Host, lang: Lang) -> Option<(String, Cal
     let entry = host.shared_state::<Tour>().0.get()?;
     let is_tour =
         host.read(|session| entry.scenarios.first().is_some_and(|(id, _)| *id == session.origin().id));
-    let host = host.clone();
-    is_tour.then(|| (said!(lang, "Try it in the sandbox"), Callback::from(move |_| open(&host, entry))))
+    is_tour.then(|| (said!(lang, "Try it in the sandbox"), host.callback(move |host, _| open(host, entry))))
 }
 
 /// Renders the button that opens the editor of the starting state. Unless the open sandbox has such an editor, the button

@@ -146,12 +146,9 @@ pub(super) fn start(host: &Host) {
 
 fn update_status(host: &Host, status: SearchStatus, report: Option<TestReport>) {
     let tests = host.shared_state::<TestingState>();
-    if let Some(test) = tests.last_test.take() {
-        tests.last_test.replace(Some(CodeTest {
-            status,
-            report: report.map(Rc::new).or(test.report),
-            ..test
-        }));
+    if let Some(test) = tests.last_test.borrow_mut().as_mut() {
+        test.status = status;
+        test.report = report.map(Rc::new).or(test.report.take());
     }
     if status != SearchStatus::Running {
         tests.job.take();

@@ -134,7 +134,8 @@ fn render_heading(props: &PanelProps, side: Side, name: &str, looked_at: bool) -
             (chosen, fork)
         });
         let options: Vec<AttrValue> = PROTOCOLS.iter().map(|entry| entry.spec.name.get(lang).into()).collect();
-        let on_pick = host.callback(|host, place: usize| host.perform(SetupEdit::Beside(PROTOCOLS.get(place))));
+        let on_pick =
+            host.callback(|host, place: usize| host.perform(SetupEdit::Beside(PROTOCOLS.get(place))));
         let close = host.callback(|host, _: MouseEvent| host.perform(SetupEdit::Beside(None)));
         let rename = host.callback(|host, name| host.perform(SetupEdit::ForkName(name)));
         let end = localize(texts::BESIDE_CLOSE, lang, &[("protocol", name)]);

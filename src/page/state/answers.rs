@@ -109,7 +109,7 @@ fn render_buttons(editor: &StateEditorContext, is_violated: bool) -> Html {
     html! {
         <div class="state-going">
             if editor.host.read(Session::is_presented) {
-                <button class={classes!("btn", is_hidden.then_some("primary"))} type="button" onclick={editor.click_callback(StateEdit::RevealAnswers(is_hidden))}>{ reveal.get(lang) }</button>
+                <button class={classes!("btn", is_hidden.then_some("primary"))} type="button" onclick={editor.host.perform_on_click(StateEdit::RevealAnswers(is_hidden).into())}>{ reveal.get(lang) }</button>
             }
             // A disabled button would give the answer away.
             if !is_hidden {

@@ -54,11 +54,6 @@ impl StateEditorContext {
         self.host.perform(edit);
     }
 
-    fn click_callback(&self, edit: StateEdit) -> Callback<MouseEvent> {
-        let editor = self.clone();
-        Callback::from(move |_| editor.perform(edit.clone()))
-    }
-
     fn may_edit(&self, field: &str) -> bool {
         self.host.read(|session| session.may_edit(field))
     }

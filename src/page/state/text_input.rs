@@ -70,7 +70,7 @@ pub(super) fn StateTextForm(editor: &StateEditorContext) -> Html {
         }
     };
     let undo = editor.host.callback(|host, _| host.perform(History::Undo));
-    let clear = editor.click_callback(StateEdit::Clear).reform(move |event| {
+    let clear = editor.host.perform_on_click(StateEdit::Clear.into()).reform(move |event| {
         reset.emit(());
         event
     });

@@ -115,12 +115,8 @@ pub(super) fn ScrollToPlayheadButton(props: &TimeAxis) -> Html {
         return html! { <span /> };
     }
     let before = now < lanes.from;
-    let onclick = {
-        let on_window = on_window.clone();
-        Callback::from(move |_: MouseEvent| {
-            on_window.emit(lanes.panned_to(now - (lanes.until - lanes.from) / 2.0, whole));
-        })
-    };
+    let onclick =
+        on_window.reform(move |_: MouseEvent| lanes.panned_to(now - (lanes.until - lanes.from) / 2.0, whole));
     // Otherwise, the lanes would treat the press as a seek.
     let onpointerdown = Callback::from(|event: PointerEvent| event.stop_propagation());
     let name = localize(words::TO_PLAYHEAD, *lang, &[("at", &format_time(at))]);

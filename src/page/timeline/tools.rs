@@ -30,8 +30,7 @@ pub(super) fn render_tools(axis: &TimeAxis) -> Html {
     // A new fault lasts for a fifth of the visible range.
     let duration = Span((length / 5 / 10_000 * 10_000).clamp(10_000, 2_000_000));
     let add = |what: FaultPreset| {
-        let host = host.clone();
-        html! { <button class="btn" type="button" title={what.help.get(lang)} onclick={move |_| what.add(&host, duration)}>{ what.name.get(lang) }</button> }
+        html! { <button class="btn" type="button" title={what.help.get(lang)} onclick={host.callback(move |host, _: MouseEvent| what.add(host, duration))}>{ what.name.get(lang) }</button> }
     };
     let zoom = |sign: &str, label: &str, range: (f64, f64)| {
         html! { <button type="button" aria-label={label.to_owned()} title={label.to_owned()} onclick={axis.on_range.reform(move |_| range)}>{ sign }</button> }

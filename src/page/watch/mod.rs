@@ -139,13 +139,12 @@ pub(crate) fn Stage(StageProps { panel, column, mode, on_mode, panels }: &StageP
 
 /// Renders the button that reveals a story's controls.
 fn render_reveal_button(host: &Host, lang: Lang) -> Html {
-    let host = host.clone();
-    let onclick = move |_| {
+    let onclick = host.callback(|host, _| {
         // This button is about to be removed, so the focus must move.
         dom::focus("#go-on");
         host.disclosure().controls.set(true);
         host.refresh();
-    };
+    });
     html! { <button class="text-button reveal" type="button" {onclick}>{ words::CHANGE_THIS_RUN.get(lang) }</button> }
 }
 

@@ -109,8 +109,7 @@ impl QuorumGuarantees {
         };
         // Showing a failure opens another scenario, which a goal or an embed may forbid.
         let show = (self.can_violate_safety && note.is_none() && host.read(Session::may_rename)).then(|| {
-            let host = host.clone();
-            html! { <button class="btn primary" type="button" onclick={move |_| host.find_counterexample()}>{ words::SHOW_BREAK.get(lang) }</button> }
+            html! { <button class="btn primary" type="button" onclick={host.callback(|host, _: MouseEvent| host.find_counterexample())}>{ words::SHOW_BREAK.get(lang) }</button> }
         });
         html! { <div class={classes!("votes-outlook", class)}><p role="status">{ text }</p>{ for show }</div> }
     }
