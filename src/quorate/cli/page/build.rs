@@ -12,7 +12,7 @@ use std::time::{Duration, Instant};
 
 const TARGET: &str = "wasm32-unknown-unknown";
 /// The oldest major version of Node.js that `xtask` accepts.
-const NODE_OLDEST: u32 = 20;
+const NODE_OLDEST: u32 = 26;
 /// The interval between progress messages. They are printed to pipes too, because documentation builds pass them on
 /// to the user.
 const PROGRESS_INTERVAL: Duration = Duration::from_secs(15);
