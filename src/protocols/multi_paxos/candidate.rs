@@ -47,7 +47,7 @@ impl MultiPaxos {
             ballot
         };
         self.role = Role::Candidate(Candidate { promises: Tally::new(PREPARE), reports: BTreeMap::new() });
-        ctx.config.others(ctx.me).for_each(|to| ctx.send(to, Prepare { ballot, first }));
+        ctx.broadcast(ctx.config.others(ctx.me), Prepare { ballot, first });
         self.node.send_promise(ctx, ctx.me, first);
     }
 }
@@ -107,7 +107,6 @@ impl Candidate {
         let (ballot, first, counted) = (node.promised(), node.chosen_through + 1, self.promises.yes());
         self.reports = self.reports.split_off(&(index + 1));
         ctx.set_timer(Timer::Election, ctx.config.set.election);
-        let rest = ctx.config.others(ctx.me).filter(|to| !counted.contains(*to));
-        rest.for_each(|to| ctx.send(to, Prepare { ballot, first }));
+        ctx.broadcast(ctx.config.others(ctx.me).minus(counted), Prepare { ballot, first });
     }
 }

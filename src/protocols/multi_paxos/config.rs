@@ -2,7 +2,7 @@
 
 use super::{Flaws, Set};
 use crate::machines::MachineSetup;
-use crate::model::{NodeId, Setup, Span};
+use crate::model::{NodeId, NodeSet, Setup, Span};
 use crate::quorum::Rule;
 
 /// The configuration of a node.
@@ -38,7 +38,7 @@ impl Config {
         }
     }
     /// Returns all nodes except `me`, in ID order.
-    pub(super) fn others(&self, me: NodeId) -> impl Iterator<Item = NodeId> + use<> {
-        NodeId::all(self.rule.nodes()).filter(move |node| *node != me)
+    pub(super) fn others(&self, me: NodeId) -> NodeSet {
+        NodeSet::full(self.rule.nodes()).minus(NodeSet::only(me))
     }
 }

@@ -141,9 +141,7 @@ impl Node {
     /// that it also waits for the disk.
     fn send_accept(&self, ctx: &mut StepContext<'_>, slot: Index, command: Command) {
         let (ballot, chosen) = (self.promised(), self.chosen_through);
-        for to in ctx.config.others(ctx.me) {
-            ctx.send(to, Accept { ballot, slot, command, chosen });
-        }
+        ctx.broadcast(ctx.config.others(ctx.me), Accept { ballot, slot, command, chosen });
         ctx.send(ctx.me, Accepted { ballot, slot });
     }
 }
@@ -167,9 +165,7 @@ impl Leader {
         let (ballot, chosen) = (node.promised(), node.chosen_through);
         let behind = self.open.range(chosen + 2..chosen + 66).filter(|(_, proposal)| proposal.chosen);
         let behind = behind.fold(0, |bits, (slot, _)| bits | 1 << (*slot - chosen - 2));
-        for to in ctx.config.others(ctx.me) {
-            ctx.send(to, Heartbeat { ballot, chosen, behind, at });
-        }
+        ctx.broadcast(ctx.config.others(ctx.me), Heartbeat { ballot, chosen, behind, at });
     }
 
     pub(super) fn on_client_request(
@@ -298,9 +294,10 @@ impl Leader {
             let (slot, answered) = (*slot, proposal.accepts.yes());
             let Some(Entry { command, .. }) = node.durable.held(slot).copied() else { continue };
             ctx.because(Why::SendAgain { slot, ballot });
-            for to in ctx.config.others(ctx.me).filter(|to| !answered.contains(*to)) {
-                ctx.send(to, Accept { ballot, slot, command, chosen });
-            }
+            ctx.broadcast(
+                ctx.config.others(ctx.me).minus(answered),
+                Accept { ballot, slot, command, chosen },
+            );
         }
         Continue(())
     }

@@ -36,9 +36,8 @@ impl Server {
 
     /// Sends this server's vote to all other voters during an election.
     pub(super) fn broadcast_vote(&self, ctx: &mut StepContext<'_>) {
-        for to in ctx.config.voters.minus(NodeSet::only(self.me)).iter() {
-            ctx.send(to, self.notification(ElectionState::Looking));
-        }
+        let others = ctx.config.voters.minus(NodeSet::only(self.me));
+        ctx.broadcast(others, self.notification(ElectionState::Looking));
     }
 
     /// Delivers the history up to an index, in order, and answers the clients that have asked here.
