@@ -3,36 +3,26 @@
 use super::{ACCEPT, PREPARE};
 use crate::model::rounds::{RequiredReplies, RoundKind, RoundTable};
 
-pub(super) const TWO_PHASE: RoundTable = RoundTable {
-    kinds: &[RoundKind {
-        granting_replies: &["Prepared", "BeginCommit"],
-        rejections: &["Refused"],
-        identifying_args: &["tx"],
-        required_replies: RequiredReplies::Everyone,
-        round_start_rules: &["AskAll"],
-        vote_counting_rules: &["CountYes"],
-        quorum_reached_rules: &["DecideCommit"],
-        round_failed_rules: &["DecideAbort"],
-        round_abandoned_rules: &["GiveUp", "LearnCommit", "LearnAbort"],
-        ..RoundKind::new(text!("Prepare T{tx}: {value}"), &["Prepare"])
-    }],
-    rule_notes: &[(&["InDoubt"], text!("blocked: in doubt"))],
+/// The round in which the coordinator collects the votes of the participants.
+const VOTING: RoundKind = RoundKind {
+    granting_replies: &["Prepared", "BeginCommit"],
+    rejections: &["Refused"],
+    identifying_args: &["tx"],
+    required_replies: RequiredReplies::Everyone,
+    round_start_rules: &["AskAll"],
+    vote_counting_rules: &["CountYes"],
+    quorum_reached_rules: &["DecideCommit"],
+    round_failed_rules: &["DecideAbort"],
+    round_abandoned_rules: &["GiveUp", "LearnCommit", "LearnAbort"],
+    ..RoundKind::new(text!("Prepare T{tx}: {value}"), &["Prepare"])
 };
+
+pub(super) const TWO_PHASE: RoundTable =
+    RoundTable { kinds: &[VOTING], rule_notes: &[(&["InDoubt"], text!("blocked: in doubt"))] };
 
 pub(super) const THREE_PHASE: RoundTable = RoundTable {
     kinds: &[
-        RoundKind {
-            granting_replies: &["Prepared", "BeginCommit"],
-            rejections: &["Refused"],
-            identifying_args: &["tx"],
-            required_replies: RequiredReplies::Everyone,
-            round_start_rules: &["AskAll"],
-            vote_counting_rules: &["CountYes"],
-            quorum_reached_rules: &["PreCommitAll"],
-            round_failed_rules: &["DecideAbort"],
-            round_abandoned_rules: &["GiveUp", "LearnCommit", "LearnAbort"],
-            ..RoundKind::new(text!("Prepare T{tx}: {value}"), &["Prepare"])
-        },
+        RoundKind { quorum_reached_rules: &["PreCommitAll"], ..VOTING },
         RoundKind {
             granting_replies: &["Ack"],
             identifying_args: &["tx"],
