@@ -13,8 +13,8 @@ mod vote_store;
 pub(crate) use service::{ClientService, RequestAdmission};
 pub(crate) use vote_store::{VoteStore, VoteWithSigners};
 
-use crate::model::picture::Chip;
-use crate::model::{Command, Entry, Index, Log, Op, Weight};
+use crate::model::picture::{Card, Chip};
+use crate::model::{Command, Entry, Index, Log, Op, SignedVote, Text, Weight};
 use crate::quorum::Rule;
 use std::sync::Arc;
 
@@ -32,7 +32,7 @@ pub(crate) fn entries_after(log: &Log, after: Index) -> Arc<[Entry]> {
 }
 
 /// Returns the diagram chip for the command in a log slot, coloured by its value.
-pub(crate) fn entry_chip(slot: Index, command: Command) -> Chip {
+fn entry_chip(slot: Index, command: Command) -> Chip {
     let chip = Chip::of(slot).worded(text!("{0}: {1}"));
     match command.op.value() {
         Some(value) => chip.and(value).coloured(value.colour()),
@@ -41,8 +41,12 @@ pub(crate) fn entry_chip(slot: Index, command: Command) -> Chip {
     }
 }
 
-/// Returns the diagram chips for the last `count` entries of a log.
-pub(crate) fn last_entry_chips(log: &Log, count: u32) -> impl Iterator<Item = Chip> {
+/// Adds a row with a node's last two entries. If the node has voted for a `pending` command, that is the second one.
+pub(crate) fn add_last_entries_row(card: &mut Card, log: &Log, pending: Option<SignedVote>) {
+    let pending = pending.and_then(|vote| Some(entry_chip(vote.slot, vote.command?).pending()));
+    let count = if pending.is_some() { 1 } else { 2 };
     let first = Index(log.last_index().0.saturating_sub(count) + 1);
-    first.onward().zip(log.iter_from(first)).map(|(slot, entry)| entry_chip(slot, entry.command))
+    let logged =
+        first.onward().zip(log.iter_from(first)).map(|(slot, entry)| entry_chip(slot, entry.command));
+    card.row(Text::same(""), logged.chain(pending));
 }

@@ -1,8 +1,7 @@
 //! The diagram layout for PBFT: a ring of replicas with their latest requests, next to the weighted vote tallies.
 
 use super::{COMMIT, PREPARE, Pbft};
-use crate::byzantine::{entry_chip, last_entry_chips};
-use crate::model::Text;
+use crate::byzantine::add_last_entries_row;
 use crate::model::picture::{Card, Layout, MessageLabelTemplate};
 
 const LABELS: &[MessageLabelTemplate] = &[
@@ -21,9 +20,5 @@ pub(super) fn layout() -> Layout {
 /// Adds the replica's last two requests to its card, counting the next request if it is already prepared.
 pub(super) fn fill_card(node: &Pbft, card: &mut Card) {
     let next = node.disk.prepared.get(&(node.last_executed() + 1));
-    let prepared = next.and_then(|vote| Some(entry_chip(vote.slot, vote.command?).pending()));
-    card.row(
-        Text::same(""),
-        last_entry_chips(&node.disk.log, if prepared.is_some() { 1 } else { 2 }).chain(prepared),
-    );
+    add_last_entries_row(card, &node.disk.log, next.copied());
 }

@@ -1,8 +1,7 @@
 //! The diagram layout for Tendermint: a ring of validators with their latest blocks, next to the stake tallies.
 
 use super::{PRECOMMIT, PREVOTE, Tendermint};
-use crate::byzantine::{entry_chip, last_entry_chips};
-use crate::model::Text;
+use crate::byzantine::add_last_entries_row;
 use crate::model::picture::{Card, Layout};
 
 pub(super) fn layout() -> Layout {
@@ -13,9 +12,5 @@ pub(super) fn layout() -> Layout {
 
 /// Adds the validator's last two blocks to its card, counting its locked block if it has one.
 pub(super) fn fill_card(node: &Tendermint, card: &mut Card) {
-    let locked = node.lock.and_then(|lock| Some(entry_chip(lock.slot, lock.command?).pending()));
-    card.row(
-        Text::same(""),
-        last_entry_chips(&node.disk.log, if locked.is_some() { 1 } else { 2 }).chain(locked),
-    );
+    add_last_entries_row(card, &node.disk.log, node.lock);
 }
