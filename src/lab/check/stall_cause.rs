@@ -179,11 +179,10 @@ impl ProgressRequirements {
         nodes: &dyn Nodes,
         deciders: Option<(NodeSet, Rule)>,
         what: Text,
-        args: Vec<(&'static str, Arg)>,
+        mut args: Vec<(&'static str, Arg)>,
         asked: Option<NodeId>,
         since: Option<u32>,
     ) -> Witness {
-        let mut args = args;
         args.push(("what", Arg::Word(what)));
         let shortfall = match deciders {
             Some((deciders, rule)) => self.shortfall_under_rule(nodes, deciders, &rule),
