@@ -14,8 +14,8 @@ use super::message_name::MessageName;
 use super::record::{Record, RecordDetail, RecordKind, TimerNoEffectReason};
 use super::record_filter::{RECORDS_PER_BLOCK, RecordBlockSummary, RecordFilter};
 use crate::model::{
-    Arg, ArgKind, ClientId, Command, Fact, Fingerprint, Lang, Lie, MessageTone, NoticeLevel, Span, Spec,
-    Time, write_arg,
+    Arg, ArgKind, ClientId, Command, Fact, Fingerprint, Lang, Lie, MessageTone, NodeId, NoticeLevel, Span,
+    Spec, Time, write_arg,
 };
 use std::fmt::Write as _;
 use std::hash::Hasher as _;
@@ -171,6 +171,12 @@ impl Trace {
     ) -> Option<usize> {
         let mut ranges = self.candidate_ranges(range, filter).rev();
         ranges.find_map(|mut indices| indices.rfind(|index| self.record_matches(*index, filter, predicate)))
+    }
+
+    /// Returns the index of the last record of `node` before the index `end` that has one of these kinds.
+    #[must_use]
+    pub fn last_before(&self, end: usize, node: NodeId, kinds: &[RecordKind]) -> Option<usize> {
+        self.last(0..end, &RecordFilter::of(kinds).at(node), &mut |_, _| true)
     }
 
     /// Returns the parts of `range` that may contain a record that matches the filter.

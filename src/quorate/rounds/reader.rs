@@ -4,7 +4,7 @@ use super::declarations::RoundDeclarations;
 use super::{Round, RoundKeyValues, RoundResult, Rounds};
 use crate::model::rounds::RoundKind;
 use crate::model::{NodeId, NodeSet, Spec};
-use crate::sim::{Record, RecordDetail, RecordFilter, RecordKind, SimulatedRun, Trace};
+use crate::sim::{Record, RecordDetail, RecordKind, SimulatedRun, Trace};
 use std::collections::{BTreeMap, VecDeque};
 use std::ops::Range;
 
@@ -87,7 +87,7 @@ impl<'a> RoundReader<'a> {
         (self.nodes, self.all_to_all_rounds) = (vec![TrackedNode::default(); count], VecDeque::new());
         self.write_paths_read = 0;
         for node in NodeId::all(count) {
-            let last = |kinds| trace.last(0..start, &RecordFilter::of(kinds).at(node), &mut |_, _| true);
+            let last = |kinds| trace.last_before(start, node, kinds);
             if let Some(RecordDetail::Role { role, epoch, leads }) =
                 last(&[RecordKind::Role]).map(|index| trace.records()[index].detail())
             {

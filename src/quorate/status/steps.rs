@@ -8,8 +8,7 @@ use crate::model::{Command, Lang, MessageTone, NodeSet, NoticeLevel, Op, Outcome
 use crate::rounds::{MessageRole, Round, RoundMessage, Rounds};
 use crate::scenario::LocalizedText;
 use crate::sim::{
-    Frame, Health, LossReason, ManualAction, Operation, Record, RecordDetail, RecordFilter, RecordKind,
-    SimulatedRun,
+    Frame, Health, LossReason, ManualAction, Operation, Record, RecordDetail, RecordKind, SimulatedRun,
 };
 use crate::view::scene::wording::SceneFormatter;
 use crate::view::sequence::{SequenceFormatter, window};
@@ -175,11 +174,7 @@ fn loss_sentence(why: LossReason) -> Text {
 fn takes_new_role(run: &dyn SimulatedRun, indices: &Range<usize>) -> bool {
     let records = run.trace().records();
     records[indices.clone()].iter().filter(|record| record.kind == RecordKind::Role).any(|new| {
-        let old = run.trace().last(
-            0..indices.start,
-            &RecordFilter::of(&[RecordKind::Role]).at(new.node),
-            &mut |_, _| true,
-        );
+        let old = run.trace().last_before(indices.start, new.node, &[RecordKind::Role]);
         old.is_some_and(|old| records[old].role() != new.role())
     })
 }

@@ -588,11 +588,7 @@ fn partition_masks_cut(run: &dyn SimulatedRun, open: usize, which: usize) -> boo
 
 /// Returns the record of the node's last role change before the given trace index, or `None` if the node is down.
 fn role_before(trace: &Trace, node: NodeId, place: usize) -> Option<&Record> {
-    let last = trace.last(
-        0..place,
-        &RecordFilter::of(&[RecordKind::Role, RecordKind::Crash]).at(node),
-        &mut |_, _| true,
-    )?;
+    let last = trace.last_before(place, node, &[RecordKind::Role, RecordKind::Crash])?;
     Some(&trace.records()[last]).filter(|record| record.kind == RecordKind::Role)
 }
 

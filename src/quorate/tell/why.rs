@@ -73,9 +73,7 @@ impl TopicExplanation {
         let (trace, spec) = (run.trace(), run.spec());
         let until = trace.after(at);
         let past = 0..until.min(trace.records_until(event));
-        let last = |node, kinds: &[RecordKind]| {
-            trace.last(past.clone(), &RecordFilter::of(kinds).at(node), &mut |_, _| true)
-        };
+        let last = |node, kinds: &[RecordKind]| trace.last_before(past.end, node, kinds);
         // In a single-decree protocol a decision is final, whatever the node does later.
         let has_decided = |node: NodeId| run.inspect(node).decided.is_some();
         let place = match topic {
@@ -185,8 +183,7 @@ fn latest_notable_action(run: &dyn SimulatedRun, node: NodeId) -> Option<usize> 
 fn is_idle_epoch_change(trace: &Trace, spec: &Spec, place: usize) -> bool {
     let records = trace.records();
     let own = records[place];
-    let before =
-        || trace.last(0..place, &RecordFilter::of(&[RecordKind::Role]).at(own.node), &mut |_, _| true);
+    let before = || trace.last_before(place, own.node, &[RecordKind::Role]);
     own.kind == RecordKind::Role
         && role_rank(spec, &own) == 0
         && before().and_then(|before| records[before].role()) == own.role()

@@ -6,7 +6,7 @@ use super::quorums::is_client;
 use super::wording::{FormattedChip, SceneFormatter};
 use crate::model::picture::{Card, Chip, Layout, LogDisplay, NodeShape};
 use crate::model::{ArgKind, DEFAULT_PRIORITY, Lang, NodeId, RoleSpec, Text, Time, said};
-use crate::sim::{Frame, Health, NodeFrame, Plan, RecordFilter, RecordKind, SimulatedRun};
+use crate::sim::{Frame, Health, NodeFrame, Plan, RecordKind, SimulatedRun};
 
 /// The maximum number of stored values shown on a node's card (its state box in the diagram) if the protocol does
 /// not define the card.
@@ -189,16 +189,7 @@ pub(super) fn rival_hue(words: &SceneFormatter, frame: &Frame, node: &NodeFrame)
     }
     let group = words.layout.groups.iter().find(|group| group.nodes.contains(node.id))?;
     let trace = words.run.trace();
-    let began = |id| {
-        (
-            trace.last(
-                0..trace.records_until(frame.event),
-                &RecordFilter::of(&[RecordKind::Role]).at(id),
-                &mut |_, _| true,
-            ),
-            id,
-        )
-    };
+    let began = |id| (trace.last_before(trace.records_until(frame.event), id, &[RecordKind::Role]), id);
     let is_ahead = |other: &&NodeFrame| match other.leads {
         true => other.epoch == own.epoch,
         false => {

@@ -3,7 +3,7 @@
 use super::steps::SequenceBuilder;
 use super::{ColouredText, LaneMark, MarkKind, NodeStateBand, SequenceColour, StepOrdering};
 use crate::model::{NodeId, said};
-use crate::sim::{Fault, FaultKind, Record, RecordDetail, RecordFilter, RecordKind};
+use crate::sim::{Fault, FaultKind, Record, RecordDetail, RecordKind};
 use crate::view::names;
 
 impl SequenceBuilder<'_> {
@@ -11,7 +11,7 @@ impl SequenceBuilder<'_> {
     pub(super) fn add_initial_bands(&mut self) {
         let start = self.scope.records.start;
         for node in NodeId::all(self.roles.len()).filter(|_| start > 0) {
-            let last = |kinds| self.trace.last(0..start, &RecordFilter::of(kinds).at(node), &mut |_, _| true);
+            let last = |kinds| self.trace.last_before(start, node, kinds);
             let [role, health] = [
                 last(&[RecordKind::Role]),
                 last(&[RecordKind::Crash, RecordKind::Pause, RecordKind::Boot, RecordKind::Resume]),
