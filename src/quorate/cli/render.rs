@@ -60,7 +60,7 @@ pub(crate) struct RenderArgs {
     out: Option<PathBuf>,
     /// The part of the playground to draw.
     #[arg(long, value_enum, default_value = "watch")]
-    show: PictureContentArg,
+    show: PictureContent,
     /// The diagram view. Defaults to the view that the story selects at that time, or to the Scene view.
     #[arg(long, value_enum, conflicts_with = "from")]
     view: Option<ViewArg>,
@@ -74,7 +74,7 @@ pub(crate) struct RenderArgs {
     hide: Vec<String>,
     /// The colour theme.
     #[arg(long, value_enum, default_value = "auto")]
-    theme: ThemeArg,
+    theme: Theme,
     /// The background of the image.
     #[arg(long, value_enum, default_value = "own")]
     ground: BackgroundArg,
@@ -82,18 +82,6 @@ pub(crate) struct RenderArgs {
     #[arg(long, value_name = "PIXELS", default_value_t = WIDTH_DEFAULT)]
     #[arg(value_parser = clap::value_parser!(u16).range(i64::from(WIDTH_MIN)..=i64::from(WIDTH_MAX)))]
     width: u16,
-}
-
-#[derive(Clone, Copy, ValueEnum)]
-enum PictureContentArg {
-    /// The diagram as shown in the Watch view, with names, votes and the leader.
-    Watch,
-    /// The diagram with full node details.
-    Stage,
-    /// The timeline, with a lane for each node.
-    Lanes,
-    /// The diagram with the timeline below it.
-    Both,
 }
 
 #[derive(Clone, Copy, ValueEnum)]
@@ -107,14 +95,6 @@ enum ViewArg {
     /// Where the time went: the outage at --at, or else the last write sent by then. Without --at, the longest
     /// outage, or else the last write.
     Time,
-}
-
-#[derive(Clone, Copy, ValueEnum)]
-enum ThemeArg {
-    Light,
-    Dark,
-    /// Light or dark, following the viewer's system setting.
-    Auto,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, ValueEnum)]
@@ -131,7 +111,7 @@ impl RenderArgs {
         let is_png = self.is_png(lang)?;
         let is_story = self.story || self.panels;
         if (is_story || self.vary.is_some())
-            && matches!(self.show, PictureContentArg::Lanes | PictureContentArg::Both)
+            && matches!(self.show, PictureContent::Lanes | PictureContent::Both)
         {
             return Err(CliError::Input(said!(
                 lang,
@@ -164,18 +144,8 @@ impl RenderArgs {
         let excerpt = SequenceExcerpt { since: time("--since", self.since)?, hidden_messages: &hide };
         let shot = RenderSelection { at: time("--at", self.at)?, link_time, animation_range, view, excerpt };
         let picture = Picture {
-            show: match self.show {
-                _ if shows_time => PictureContent::Time,
-                PictureContentArg::Watch => PictureContent::Watch,
-                PictureContentArg::Stage => PictureContent::Stage,
-                PictureContentArg::Lanes => PictureContent::Lanes,
-                PictureContentArg::Both => PictureContent::Both,
-            },
-            theme: match self.theme {
-                ThemeArg::Light => Theme::Light,
-                ThemeArg::Dark => Theme::Dark,
-                ThemeArg::Auto => Theme::Auto,
-            },
+            show: if shows_time { PictureContent::Time } else { self.show },
+            theme: self.theme,
             lang,
             width: f64::from(self.width),
             has_ground: self.ground == BackgroundArg::Own,

@@ -29,16 +29,18 @@ const TALL_LANES_MAX: usize = 11;
 
 /// The parts of a run that a picture shows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[cfg_attr(feature = "cli", derive(clap::ValueEnum))]
 pub enum PictureContent {
-    /// The simplified diagram used in stories, with the nodes, votes and leader.
+    /// The diagram as shown in the Watch view, with names, votes and the leader.
     Watch,
-    /// The diagram with all node labels.
+    /// The diagram with full node details.
     Stage,
-    /// A lane for each node, over the whole run.
+    /// The timeline, with a lane for each node.
     Lanes,
-    /// The diagram with the lanes below it.
+    /// The diagram with the timeline below it.
     Both,
     /// The time bar of a write or an outage.
+    #[cfg_attr(feature = "cli", value(skip))]
     Time,
 }
 

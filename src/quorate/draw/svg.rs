@@ -11,12 +11,15 @@ use std::rc::Rc;
 
 /// The colour scheme of an image.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[cfg_attr(feature = "cli", derive(clap::ValueEnum))]
 pub enum Theme {
     /// Dark on light.
+    #[cfg_attr(feature = "cli", value(help = None))]
     Light,
     /// Light on dark.
+    #[cfg_attr(feature = "cli", value(help = None))]
     Dark,
-    /// Light or dark, depending on the viewer's preference.
+    /// Light or dark, following the viewer's system setting.
     Auto,
 }
 
