@@ -58,11 +58,6 @@ enum FindJobPhase {
     Done(Option<(Box<FailingSchedule>, u32)>),
 }
 
-/// Returns the IDs of the flaws that a search can enable.
-pub(crate) fn flaw_ids(scenario: &Scenario) -> Vec<&'static str> {
-    scenario.spec().flaws.iter().map(|flaw| flaw.id).collect()
-}
-
 /// Returns the IDs of the properties that a search can try to violate.
 pub(crate) fn safety_property_ids(scenario: &Scenario) -> Vec<&'static str> {
     let words = scenario.entry.property_specs().into_iter();
@@ -82,7 +77,7 @@ pub fn find(text: &str, options: &str) -> Result<Job, ApiError> {
     let own = ["seconds", "schedules", "shard", "seed", "flaws", "property", "promised", "shrink", "lang"];
     let options = JsonCursor::with_path("options", &options)
         .read_fields(&[&own[..], &CALLER_HANDLED_OPTIONS].concat())?;
-    let (flaws, properties) = (flaw_ids(&scenario), safety_property_ids(&scenario));
+    let (flaws, properties) = (scenario.flaw_ids(), safety_property_ids(&scenario));
     if let Some(list) = options.get("flaws") {
         for place in list.read_list(0, flaws.len().max(1))? {
             scenario.settings.set_flaw(flaws[place.read_choice(&flaws)?], true);

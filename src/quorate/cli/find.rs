@@ -5,7 +5,7 @@ use super::merged::merge_reports;
 use super::progress::{ProgressTicker, with_progress};
 use super::readable::{self, OutputFormatArgs};
 use super::{CliError, EXIT_OUTPUT_ERROR, output, print_diagnostic, source};
-use crate::ask::find::{FindJob, FindOptions, SECONDS_MAX, add_judgement, flaw_ids, safety_property_ids};
+use crate::ask::find::{FindJob, FindOptions, SECONDS_MAX, add_judgement, safety_property_ids};
 use crate::ask::job::{SHARD_SYNTAX_HINT, parse_shard};
 use crate::model::{Lang, said};
 use crate::scenario;
@@ -101,7 +101,7 @@ impl FindArgs {
             lang,
         )?;
         for flaw in &self.flaw {
-            let flaw = validate_choice("--flaw", flaw, &flaw_ids(&scenario), lang)?;
+            let flaw = validate_choice("--flaw", flaw, &scenario.flaw_ids(), lang)?;
             scenario.settings.set_flaw(flaw, true);
         }
         let (property, known) = (self.property.as_deref(), safety_property_ids(&scenario));

@@ -289,6 +289,11 @@ impl Scenario {
         self.entry.spec
     }
 
+    /// Returns the IDs of the flaws that the protocol offers.
+    pub(crate) fn flaw_ids(&self) -> Vec<&'static str> {
+        self.spec().flaws.iter().map(|flaw| flaw.id).collect()
+    }
+
     /// Returns the IDs of the settings that, apart from the votes, determine the outcome of a run.
     pub fn key_setting_ids(&self) -> impl Iterator<Item = &'static str> + use<> {
         self.entry.deciding.iter().chain(self.entry.other_key_settings).copied()

@@ -157,7 +157,7 @@ forms! {
     /// The names of the flaws that are switched on.
     pub(in crate::scenario) struct FlawsForm: Settings {
         read(place, run) => {
-            let (names, mut settings) = (flaw_ids(run), run.settings.clone());
+            let (names, mut settings) = (run.flaw_ids(), run.settings.clone());
             for place in place.read_list(0, names.len())? {
                 let flaw = names[place.read_choice(&names)?];
                 if settings.flaw(flaw) {
@@ -168,7 +168,7 @@ forms! {
             Ok(settings)
         };
         write(settings, _) => Json::list(settings.flaws());
-        schema(run) => json!({ "type": "array", "uniqueItems": true, "items": schema::protocol_specific_enum(&flaw_ids(run)) });
+        schema(run) => json!({ "type": "array", "uniqueItems": true, "items": schema::protocol_specific_enum(&run.flaw_ids()) });
     }
 }
 
@@ -194,8 +194,4 @@ fn with_default(kind: &'static SettingKind) -> WithDefault<SettingValueForm> {
 fn option_ids(kind: &SettingKind) -> Vec<&'static str> {
     let SettingKind::Choice { options, .. } = kind else { return Vec::new() };
     options.iter().map(|option| option.id).collect()
-}
-
-fn flaw_ids(run: &Scenario) -> Vec<&'static str> {
-    run.spec().flaws.iter().map(|flaw| flaw.id).collect()
 }
