@@ -42,8 +42,9 @@ const isPaused = (page, place) => expect.poll(() => run(page, place).evaluate((r
 /** How the sentences of Raft's released tour begin: a question and its answer are among them, and the last three are goals. */
 const STORY = [
   "Servers can crash", "The servers need a leader", "S1 gets 3 of 5", "A client writes", "Later,", "S1 crashes", "Only two servers",
-  "Three servers stored", "S3 has copied", "Your turn", "Give S1", "Now break Raft",
+  "Three servers stored", "S3 has copied",
 ];
+const STORY_WITH_GOALS = [...STORY, "Your turn", "Give S1", "Now break Raft"];
 
 /** Checks that `inner` lies within `outer` on the screen. */
 async function expectWithin(inner, outer) {
@@ -119,7 +120,7 @@ test("steps lead through a story, past its question and its goals, and end on bo
   await show(`<quorate-run scenario='${tourWithGoals().replaceAll("'", "&#39;")}'></quorate-run>`);
   const step = (by) => run(page).evaluate((run, by) => run.step(by).then(({ moved }) => moved, ({ message }) => message), by);
   expect(await step(-1)).toBe(false);
-  for (const next of STORY.slice(1)) {
+  for (const next of STORY_WITH_GOALS.slice(1)) {
     expect(await step(1), next).toBe(true);
     await expect(sentence(page)).toContainText(next);
     if (next !== "Give S1") continue;
@@ -130,7 +131,7 @@ test("steps lead through a story, past its question and its goals, and end on bo
   }
   expect(await step(1)).toBe(false);
   // The question stays answered.
-  for (const before of STORY.slice(0, -1).filter((said) => said !== "S1 crashes").reverse()) {
+  for (const before of STORY_WITH_GOALS.slice(0, -1).filter((said) => said !== "S1 crashes").reverse()) {
     expect(await step(-1), before).toBe(true);
     await expect(sentence(page)).toContainText(before);
   }
@@ -264,10 +265,10 @@ async function present(page, deck) {
   await isPaused(page, 1).toBe(true);
   expect(await run(page, 1).evaluate((run) => run.ended)).toBe(true);
 
-  // Quick presses are neither lost nor doubled: a slide, its fragment, its run, another slide, and two goals.
+  // Quick presses are neither lost nor doubled: a slide, its fragment, its run, another slide, and two steps.
   await press("PageUp", "ArrowLeft", ...Array(presses).fill("PageUp"), "PageUp", "PageUp", "ArrowLeft");
   await expect(title).toHaveText("One server is in both");
-  await expect(sentence(page)).toContainText("Your turn");
+  await expect(sentence(page)).toContainText("Only two servers");
 }
 
 for (const [name, deck] of Object.entries(DECKS)) {
