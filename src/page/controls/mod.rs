@@ -43,7 +43,7 @@ pub(crate) use virtual_list::{ScrollAxis, use_virtual_list};
 use crate::host::Host;
 use crate::platform::dom;
 use std::cell::Cell;
-use yew::{Html, TargetCast as _, html};
+use yew::{Callback, Html, TargetCast as _, UseStateHandle, html};
 
 /// Changes closer together than this, in ms, belong to the same gesture.
 const GESTURE_GAP_MS: f64 = 800.0;
@@ -112,4 +112,17 @@ pub(crate) fn arrow_key_increases(event: &web_sys::KeyboardEvent) -> Option<bool
         "ArrowLeft" | "ArrowDown" => Some(false),
         _ => None,
     }
+}
+
+/// Returns a callback that applies `edit` to a copy of a component's state, and stores the result.
+pub(crate) fn edit_state<S: Clone + 'static, T: 'static>(
+    state: &UseStateHandle<S>,
+    edit: impl Fn(&mut S, T) + 'static,
+) -> Callback<T> {
+    let state = state.clone();
+    Callback::from(move |input| {
+        let mut next = S::clone(&state);
+        edit(&mut next, input);
+        state.set(next);
+    })
 }

@@ -1,18 +1,18 @@
 //! Runs one scenario with several protocols, and fills in a comparison table as the results arrive.
 
 use super::search::{
-    SearchProps, cancel_button, open_revision, render_icon_button, render_own_results, render_result_buttons,
-    render_search_title, screen_reader_status, use_form_state,
+    SearchProps, cancel_button, render_icon_button, render_own_results, render_result_buttons,
+    render_search_title, screen_reader_status, search_open_scenario, use_form_state,
 };
-use crate::controls::Toggle;
 use crate::controls::icons::Icon;
 use crate::controls::progress::render_progress_bar;
+use crate::controls::{Toggle, edit_state};
 use crate::host::searches::{BackgroundSearch, SearchKind, SearchStatus, use_searches};
 use crate::words::{self, compare as texts, format_count, localize};
 use quorate::catalogue::{self, Entry, PROTOCOLS, Problem};
 use quorate::compare::{Downtime, RunMetrics};
 use quorate::model::{Lang, PropertySpec, Text};
-use quorate::scenario::{LocalizedText, Scenario, to_json};
+use quorate::scenario::{Scenario, to_json};
 use quorate::session::SetupEdit;
 use quorate::task::{CompareReport, CompareRequest, TaskReport, TaskRequest};
 use yew::prelude::*;
@@ -28,35 +28,18 @@ pub(crate) fn CompareTab(props: &SearchProps) -> Html {
     let start = {
         let (searches, host, chosen) = (props.searches.clone(), props.panel.host.clone(), chosen.clone());
         Callback::from(move |_: MouseEvent| {
-            let (document, subject) = host.read(|session| {
-                let title = |lang| words::scenario_title(session, lang);
-                (to_json(session.scenario()), LocalizedText::each(title))
-            });
+            let document = host.read(|session| to_json(session.scenario()));
             let picked = PROTOCOLS.iter().zip(chosen.iter()).filter(|(_, on)| **on);
             // A script is not in the catalogue, so it is always included.
             let own = host.read(|session| session.scenario().script().map(|_| quorate::script::ID));
             let protocols =
                 own.into_iter().chain(picked.map(|(entry, _)| entry.spec.id)).map(str::to_owned).collect();
-            searches.start(
-                SearchKind::CompareProtocols,
-                TaskRequest::Compare(CompareRequest { document, protocols }),
-                subject,
-                open_revision(&host),
-            );
+            let request = TaskRequest::Compare(CompareRequest { document, protocols });
+            search_open_scenario(&host, &searches, SearchKind::CompareProtocols, request);
         })
     };
     let toggle = |(index, entry): (usize, &'static Entry)| {
-        let chosen = chosen.clone();
-        let on_switch = {
-            let chosen = chosen.clone();
-            Callback::from(move |on: bool| {
-                let mut list = (*chosen).clone();
-                if let Some(slot) = list.get_mut(index) {
-                    *slot = on;
-                }
-                chosen.set(list);
-            })
-        };
+        let on_switch = edit_state(&chosen, move |chosen, on: bool| chosen[index] = on);
         html! { <li key={entry.spec.id}><Toggle label={entry.spec.name.get(lang)} on={chosen[index]} {on_switch} /></li> }
     };
     let preset = |name: Text, list: Vec<bool>| {

@@ -8,7 +8,7 @@ use super::search::{
 use super::steps::CounterexampleSteps;
 use crate::controls::icons::{Icon, icon};
 use crate::controls::progress::render_progress_bar;
-use crate::controls::{NumberBox, Picker, SegmentedControl, Toggle, input_value};
+use crate::controls::{NumberBox, Picker, SegmentedControl, Toggle, edit_state, input_value};
 use crate::host::Host;
 use crate::host::searches::{BackgroundSearch, SearchKind, SearchStatus, use_searches};
 use crate::words::{self, format_count, localize, search as texts};
@@ -116,14 +116,9 @@ pub(crate) fn ExploreTab(props: &SearchProps) -> Html {
     let lang = props.panel.lang;
     let form = use_form_state(&props.panel.host, "explore", || ExploreForm::for_model(0));
     let search = props.searches.get(SearchKind::ExploreStates);
-    let change = {
-        let form = form.clone();
-        Callback::from(move |edit: ExploreFormEdit| {
-            let mut next = (*form).clone();
-            edit.apply(&mut next);
-            form.set(next);
-        })
-    };
+    let select_model = edit_state(&form, |form, index| *form = ExploreForm::for_model(index));
+    let set_go_on = edit_state(&form, |form, on: bool| form.continues_after_violation = on);
+    let select_memory_limit = edit_state(&form, |form, index: usize| form.memory_limit_index = index);
     let start = {
         let (searches, host, form) = (props.searches.clone(), props.panel.host.clone(), form.clone());
         Callback::from(move |_: MouseEvent| {
@@ -142,7 +137,7 @@ pub(crate) fn ExploreTab(props: &SearchProps) -> Html {
     let (summary, source) = model_at(form.model_index)
         .map_or((texts::EXPLORE_OWN_ABOUT, ""), |model| (model.summary, model.source));
     let symmetry = model_at(form.model_index).and_then(|model| model.symmetry).map(|what| {
-        let switch = change.reform(ExploreFormEdit::UseSymmetry);
+        let switch = edit_state(&form, |form, on: bool| form.uses_symmetry = on);
         html! { <Toggle label={texts::SYMMETRY.get(lang)} help={words::capitalize(what.get(lang))} on={form.uses_symmetry} on_switch={switch} /> }
     });
     let sizes = MEMORY_LIMITS_MB.map(|mb| AttrValue::from(format!("{mb} MB"))).to_vec();
@@ -152,15 +147,15 @@ pub(crate) fn ExploreTab(props: &SearchProps) -> Html {
             <div class="search-form">
                 <div class="row wrap">
                     <span class="row-label">{ texts::EXPLORE_WHAT.get(lang) }</span>
-                    <Picker label={texts::EXPLORE_WHAT.get(lang)} options={names} chosen={form.model_index} on_pick={change.reform(ExploreFormEdit::SelectModel)} />
+                    <Picker label={texts::EXPLORE_WHAT.get(lang)} options={names} chosen={form.model_index} on_pick={select_model} />
                 </div>
                 <p class="hint">{ summary.get(lang) }{ " " }<cite>{ source }</cite></p>
-                { render_fields(&form, &change, lang) }
+                { render_fields(&form, lang) }
                 <div>{ symmetry }</div>
-                <Toggle label={texts::GO_ON.get(lang)} on={form.continues_after_violation} on_switch={change.reform(ExploreFormEdit::ContinueAfterViolation)} />
+                <Toggle label={texts::GO_ON.get(lang)} on={form.continues_after_violation} on_switch={set_go_on} />
                 <div class="row wrap">
                     <span class="row-label">{ texts::MEMORY_LIMIT.get(lang) }</span>
-                    <SegmentedControl label={texts::MEMORY_LIMIT.get(lang)} options={sizes} chosen={Some(form.memory_limit_index)} on_pick={change.reform(ExploreFormEdit::SelectMemoryLimit)} />
+                    <SegmentedControl label={texts::MEMORY_LIMIT.get(lang)} options={sizes} chosen={Some(form.memory_limit_index)} on_pick={select_memory_limit} />
                     // The button stays the same element, so that it keeps the focus when its meaning changes.
                     { if is_running { cancel_button(props, SearchKind::ExploreStates) } else { render_icon_button(lang, texts::FIND_START, Icon::Search, true, start) } }
                 </div>
@@ -194,38 +189,12 @@ fn describe_request(host: &Host, order: &ExploreRequest, lang: Lang) -> String {
     }
 }
 
-/// A change to one field of the form.
-enum ExploreFormEdit {
-    SelectModel(usize),
-    SetConstant(usize, u32),
-    SetQuorumInput(usize, String),
-    UseSymmetry(bool),
-    ContinueAfterViolation(bool),
-    SelectMemoryLimit(usize),
-}
-
-impl ExploreFormEdit {
-    fn apply(self, form: &mut ExploreForm) {
-        match self {
-            Self::SelectModel(what) => *form = ExploreForm::for_model(what),
-            Self::SetConstant(index, n) => {
-                form.constant_values.iter_mut().skip(index).take(1).for_each(|own| *own = n)
-            }
-            Self::SetQuorumInput(index, text) => form.quorum_inputs[index] = text,
-            Self::UseSymmetry(on) => form.uses_symmetry = on,
-            Self::ContinueAfterViolation(on) => form.continues_after_violation = on,
-            Self::SelectMemoryLimit(index) => form.memory_limit_index = index,
-        }
-    }
-}
-
 /// Renders an input for each constant, for the weights and for each quorum system.
-fn render_fields(form: &ExploreForm, change: &Callback<ExploreFormEdit>, lang: Lang) -> Html {
+fn render_fields(form: &UseStateHandle<ExploreForm>, lang: Lang) -> Html {
     let number = |(place, (name, least, most)): (usize, (Text, u32, u32))| {
-        let change = change.clone();
-        let on_change = Callback::from(move |value: Option<f64>| {
-            if let Some(value) = value {
-                change.emit(ExploreFormEdit::SetConstant(place, value as u32));
+        let on_change = edit_state(form, move |form, value: Option<f64>| {
+            if let (Some(value), Some(own)) = (value, form.constant_values.get_mut(place)) {
+                *own = value as u32;
             }
         });
         let value = form.constant_values.get(place).map(|n| f64::from(*n));
@@ -236,8 +205,8 @@ fn render_fields(form: &ExploreForm, change: &Callback<ExploreFormEdit>, lang: L
         }
     };
     let text = |place: usize, label: String, example: &'static str| {
-        let oninput = change
-            .reform(move |event: InputEvent| ExploreFormEdit::SetQuorumInput(place, input_value(&event)));
+        let oninput =
+            edit_state(form, move |form, event: InputEvent| form.quorum_inputs[place] = input_value(&event));
         html! {
             <label key={place}>
                 <span>{ label }</span>

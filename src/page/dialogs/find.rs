@@ -2,9 +2,9 @@
 //! first one that violates a property.
 
 use super::search::{
-    CopyButton, SearchProps, SearchStat, cancel_button, elapsed_time_stat, format_rate, open_revision,
-    render_icon_button, render_own_results, render_search_title, render_skipped_checks, render_stats,
-    screen_reader_status, use_form_state,
+    CopyButton, SearchProps, SearchStat, cancel_button, elapsed_time_stat, format_rate, render_icon_button,
+    render_own_results, render_search_title, render_skipped_checks, render_stats, screen_reader_status,
+    search_open_scenario, use_form_state,
 };
 use crate::controls::SegmentedControl;
 use crate::controls::icons::{Icon, icon};
@@ -14,7 +14,7 @@ use crate::host::searches::{BackgroundSearch, SearchKind, SearchStatus, Searches
 use crate::platform::dom;
 use crate::words::{self, format_count, localize, search as texts};
 use quorate::model::{Lang, Text, Time};
-use quorate::scenario::{LocalizedText, Scenario, from_json, to_json, to_json_pretty, to_link};
+use quorate::scenario::{Scenario, from_json, to_json, to_json_pretty, to_link};
 
 use quorate::search::as_test;
 use quorate::session::{Open, Playback};
@@ -71,18 +71,11 @@ fn has_scripted_nodes(props: &SearchProps) -> bool {
 
 /// Starts a search based on the open scenario, after transforming it with `prepare`.
 fn start_search(host: &Host, searches: &Searches, schedules: u64, prepare: fn(&Scenario) -> Scenario) {
-    let (document, subject) = host.read(|session| {
-        let title = |lang| words::scenario_title(session, lang);
-        (to_json(&prepare(session.focused().scenario())), LocalizedText::each(title))
-    });
+    let document = host.read(|session| to_json(&prepare(session.focused().scenario())));
     let last = searches.get(SearchKind::FindCounterexample);
     let seed = next_seed(last.as_ref().map(|last| &*last.request), &document);
-    searches.start(
-        SearchKind::FindCounterexample,
-        TaskRequest::Find(FindRequest { document, seed, schedules }),
-        subject,
-        open_revision(host),
-    );
+    let request = TaskRequest::Find(FindRequest { document, seed, schedules });
+    search_open_scenario(host, searches, SearchKind::FindCounterexample, request);
 }
 
 /// Starts a search whose counterexample opens automatically if the dialog is still open. In a Byzantine

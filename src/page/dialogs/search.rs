@@ -8,17 +8,15 @@ use super::history_check::HistoryCheckTab;
 use super::sweep::SweepTab;
 use crate::class::words::SAVE_CSV;
 use crate::controls::icons::{Icon, icon};
-use crate::controls::{Dialog, SegmentedControl};
-use crate::controls::{ImageButtons, ImageSource};
+use crate::controls::{Dialog, ImageButtons, ImageSource, SegmentedControl};
 use crate::host::searches::{BackgroundSearch, SearchKind, SearchStatus, Searches, use_searches};
 use crate::host::{ByAddress, Host, PanelProps};
 use crate::platform::dom;
 use crate::words::{self, format_count, localize, search as texts};
 use quorate::ask::csv::format_table;
 use quorate::model::{Lang, Text};
-use quorate::scenario::Scenario;
-use quorate::task::TaskReport;
-use quorate::task::{ExploreReport, FindReport};
+use quorate::scenario::{LocalizedText, Scenario};
+use quorate::task::{ExploreReport, FindReport, TaskReport, TaskRequest};
 use quorate::verdict::Judgement;
 use std::any::Any;
 use std::cell::RefCell;
@@ -178,6 +176,12 @@ pub(crate) fn render_result_buttons(
 /// Returns the revision of the open scenario, by which a search knows what it is about.
 pub(crate) fn open_revision(host: &Host) -> Option<Rc<Scenario>> {
     Some(host.read(|session| Rc::clone(session.scenario_at_last_edit())))
+}
+
+/// Starts a search that is about the open scenario, and is named after it.
+pub(crate) fn search_open_scenario(host: &Host, searches: &Searches, kind: SearchKind, request: TaskRequest) {
+    let title = host.read(|session| LocalizedText::each(|lang| words::scenario_title(session, lang)));
+    searches.start(kind, request, title, open_revision(host));
 }
 
 /// Renders a search's error, or else its results. Those of another scenario are folded away, so that they are not

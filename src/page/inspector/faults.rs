@@ -1,10 +1,10 @@
 //! Forms for editing faults and manual actions. Every value that can be dragged on the timeline can also be typed here.
 
 use crate::controls::icons::{Icon, icon};
-use crate::controls::{NodeCheckboxes, NumberBox, Picker, Slider, SliderScale, TimeInput, Toggle};
+use crate::controls::{NodeCheckboxes, NumberBox, Picker, SliderScale, TimeInput, Toggle};
 use crate::host::sliced::use_time_sliced;
 use crate::host::{ByAddress, Host, PanelProps};
-use crate::setup::{DelayEditor, render_setting_row};
+use crate::setup::{DelayEditor, render_slider_row};
 use crate::timeline::fault_presets::{FAULT_PRESETS, FaultPreset};
 use crate::timeline::lies::{describe_lie, first_sent_at, remove_lie};
 use crate::timeline::manual_actions::{describe_manual_action, resolve_action_targets};
@@ -281,10 +281,8 @@ fn render_kind_specific_fields(props: &FaultCardProps) -> Html {
             let on_change = set.reform(move |(percent, gesture): (u64, u32)| {
                 (FaultKind::Loss { links, ppm: percent as u32 * 10_000 }, Some(gesture))
             });
-            let slider = html! {
-                <Slider host={props.host.clone()} {label} value={u64::from(ppm) / 10_000} scale={SliderScale::Linear { min: 0, max: 100 }} text={text.clone()} {on_change} />
-            };
-            html! { <div>{ link_pickers() }{ render_setting_row(label, text, slider) }</div> }
+            let (percent, scale) = (u64::from(ppm) / 10_000, SliderScale::Linear { min: 0, max: 100 });
+            html! { <div>{ link_pickers() }{ render_slider_row(&props.host, None, label, percent, text, scale, on_change) }</div> }
         }
         FaultKind::Jump { nodes, by_ms } => {
             let change = set.reform(move |ms: Option<f64>| {

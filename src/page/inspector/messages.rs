@@ -1,10 +1,10 @@
 //! Lists the messages in flight, because a screen reader cannot read the canvas.
 
-use super::epoch_colour_class;
+use super::{epoch_colour_class, format_arg};
 use crate::controls::{ScrollAxis, Toggle, use_virtual_list};
 use crate::host::PanelProps;
 use crate::words::{self, localize};
-use quorate::model::{Arg, MessageTone, Spec, Time, write_arg};
+use quorate::model::{Arg, MessageTone, Spec, Time};
 use quorate::scenario::DURATION_MAX;
 use quorate::session::{ManualEdit, MessageAction, Playback, Selection};
 use quorate::sim::InFlightMessage;
@@ -109,8 +109,7 @@ fn render_message_details(props: &PanelProps, spec: &Spec, flight: &InFlightMess
     };
     let mut fields: Vec<(String, String)> = Vec::new();
     for ((name, kind), word) in args.iter().zip(flight.brief.args) {
-        let mut value = String::new();
-        write_arg(&mut value, Arg::Packed(*kind, word), lang);
+        let value = format_arg(Arg::Packed(*kind, word), lang);
         fields.push((name.replace('_', " "), props.host.apply_names(&value)));
     }
     fields.push((words::SENT_AT.get(lang).to_owned(), words::format_time(flight.sent)));

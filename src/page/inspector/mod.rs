@@ -23,6 +23,7 @@ use crate::host::searches::SearchKind;
 use crate::host::{DialogKind, InspectorTab, PanelProps};
 use crate::platform::dom;
 use crate::words::{self, search as texts};
+use quorate::model::{Arg, Lang, write_arg};
 use quorate::session::{Selection, Session};
 use yew::prelude::*;
 
@@ -65,7 +66,6 @@ pub(crate) fn Inspector(props: &InspectorProps) -> Html {
     };
     use_effect_with(tab, |tab| dom::scroll_into_view_if_needed(&format!("tab-{}", tab.id())));
     let button = |which: InspectorTab| {
-        let on_tab = on_tab.clone();
         let chosen = which == tab;
         html! {
             <button
@@ -77,7 +77,7 @@ pub(crate) fn Inspector(props: &InspectorProps) -> Html {
                 aria-selected={chosen.to_string()}
                 aria-controls="inspector-panel"
                 tabindex={if chosen { "0" } else { "-1" }}
-                onclick={Callback::from(move |_: MouseEvent| on_tab.emit(which))}
+                onclick={on_tab.reform(move |_: MouseEvent| which)}
             >{ title(which) }</button>
         }
     };
@@ -167,4 +167,10 @@ fn FindCounterexampleButton(props: &PanelProps) -> Html {
             <button class="text-button" type="button" onclick={click}>{ texts::TRY_TO_BREAK.get(lang) }</button>
         </p>
     }
+}
+
+fn format_arg(arg: Arg, lang: Lang) -> String {
+    let mut text = String::new();
+    write_arg(&mut text, arg, lang);
+    text
 }

@@ -1,11 +1,11 @@
 //! Shows the selected node's full state and the actions that are available for it.
 
-use super::epoch_colour_class;
+use super::{epoch_colour_class, format_arg};
 use crate::controls::Picker;
 use crate::controls::icons::{Icon, icon};
 use crate::host::{Host, PanelProps};
 use crate::words::{self, localize};
-use quorate::model::{Arg, InspectorField, Key, Lang, NodeId, Span, Spec, Value, write_arg};
+use quorate::model::{Arg, InspectorField, Key, Lang, NodeId, Span, Spec, Value};
 use quorate::session::{Command, FaultEdit, ManualEdit, Playback, Selection, Session};
 use quorate::sim::{Health, NodeFrame, Timer};
 use quorate::view::names;
@@ -79,8 +79,7 @@ fn render_node_details(props: &PanelProps, view: &SelectedNodeView) -> Html {
     let lang = props.lang;
     let SelectedNodeView { spec, node, state_fields, .. } = view;
     let field = |(place, field): (usize, &InspectorField)| {
-        let mut value = String::new();
-        write_arg(&mut value, field.value, lang);
+        let value = format_arg(field.value, lang);
         let value_class = match field.value {
             Arg::Packed(kind, word) if kind == spec.epoch.kind && field.name.en == spec.epoch.name.en => {
                 classes!("tag", epoch_colour_class(kind, word))

@@ -1,8 +1,9 @@
 //! Compares the values that theory predicts with the values measured in the run.
 
+use super::format_arg;
 use crate::host::{ByAddress, Host};
 use crate::words;
-use quorate::model::{Arg, Lang, PredictedMetric, write_arg};
+use quorate::model::{Arg, Lang, PredictedMetric};
 use quorate::session::Session;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -75,8 +76,5 @@ fn render_table(host: &Host, figures: &[PredictedMetric], lang: Lang) -> Html {
 }
 
 fn format_value(host: &Host, arg: Option<Arg>, lang: Lang) -> String {
-    let Some(arg) = arg else { return "–".to_owned() };
-    let mut out = String::new();
-    write_arg(&mut out, arg, lang);
-    host.apply_names(&out)
+    arg.map_or_else(|| "–".to_owned(), |arg| host.apply_names(&format_arg(arg, lang)))
 }

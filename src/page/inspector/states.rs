@@ -1,10 +1,10 @@
 //! Shows what each node has promised, accepted and decided, for protocols without a log.
 
-use super::epoch_colour_class;
+use super::{epoch_colour_class, format_arg};
 use crate::host::{Host, PanelProps};
 use crate::words;
 use quorate::check::linear::Model;
-use quorate::model::{Arg, ArgKind, Command, Inspection, Lang, NodeId, Spec, write_arg};
+use quorate::model::{Arg, ArgKind, Command, Inspection, Lang, NodeId, Spec};
 use quorate::session::{Playback, Selection, Session};
 use quorate::view::names;
 use yew::prelude::*;
@@ -113,8 +113,7 @@ fn render_ballot(host: &Host, spec: &Spec, bits: Option<u32>, lang: Lang) -> Htm
     match bits.filter(|bits| *bits != 0) {
         None => html! { <span class="faint">{ "–" }</span> },
         Some(bits) => {
-            let mut text = String::new();
-            write_arg(&mut text, Arg::Packed(ArgKind::Ballot, bits), lang);
+            let text = format_arg(Arg::Packed(ArgKind::Ballot, bits), lang);
             html! { <span class={classes!("tag", epoch_colour_class(spec.epoch.kind, bits))}>{ host.apply_names(&text) }</span> }
         }
     }

@@ -1,10 +1,11 @@
 //! Plots each node's numeric value over time.
 
+use super::format_arg;
 use crate::host::sliced::{IncrementalTask, use_time_sliced};
 use crate::host::{ByAddress, PanelProps};
 use crate::platform::dom;
 use crate::words::{self, localize};
-use quorate::model::{Arg, NodeId, Time, write_arg};
+use quorate::model::{Arg, NodeId, Time};
 use quorate::session::{Playback, Session};
 use quorate::view::{HUES, LevelChart, LevelLine};
 use std::rc::Rc;
@@ -69,12 +70,8 @@ pub(crate) fn NodeValuePlot(props: &PanelProps) -> Html {
     if levels.lines.is_empty() {
         return html! { <div hidden=true /> };
     }
-    let number = |level: i64| {
-        let mut text = String::new();
-        // Truncate to six decimals for readability.
-        write_arg(&mut text, Arg::Nano(level / 1_000 * 1_000), lang);
-        text
-    };
+    // Truncate to six decimals for readability.
+    let number = |level: i64| format_arg(Arg::Nano(level / 1_000 * 1_000), lang);
     let line = |(line, path): (&LevelLine, &AttrValue)| {
         let class = format!("level-line hue-{}", line_colour_index(line.node));
         html! { <path key={line.node.index()} {class} d={path.clone()} /> }

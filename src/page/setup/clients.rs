@@ -3,7 +3,7 @@
 use super::{SetupSectionProps, render_collapsible};
 use crate::controls::icons::{Icon, icon};
 use crate::controls::{
-    NumberBox, Picker, SegmentedControl, Slider, SliderScale, TimeInput, Toggle, render_time_range,
+    NumberBox, Picker, SegmentedControl, SliderScale, TimeInput, Toggle, render_time_range,
 };
 use crate::words::{self, localize};
 use quorate::model::{NodeId, Span, SpanRange, Text, Time};
@@ -171,12 +171,10 @@ fn number_row(
 ) -> Html {
     let (props, what) = (&editor.props, what.get(editor.props.lang));
     let editor = editor.clone();
-    let text = format!("{value}{unit}");
-    let slider = html! {
-        <Slider host={props.host.clone()} label={format!("{name}: {what}")} {value} scale={SliderScale::Linear { min, max }} text={text.clone()}
-            on_change={Callback::from(move |(value, gesture)| editor.change(Some(gesture), |plan| set(plan, value)))} />
-    };
-    super::render_setting_row(what, text, slider)
+    let on_change =
+        Callback::from(move |(value, gesture)| editor.change(Some(gesture), |plan| set(plan, value)));
+    let (text, scale) = (format!("{value}{unit}"), SliderScale::Linear { min, max });
+    super::render_slider_row(&props.host, Some(name), what, value, text, scale, on_change)
 }
 
 /// Renders the fields for a range of durations of the client called `name`.

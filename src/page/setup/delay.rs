@@ -1,7 +1,7 @@
 //! An editor for the distribution of a delay.
 
-use super::render_setting_row;
-use crate::controls::{Picker, Slider, SliderScale, TimeInput, render_time_range};
+use super::{render_setting_row, render_slider_row};
+use crate::controls::{Picker, SliderScale, TimeInput, render_time_range};
 use crate::host::Host;
 use crate::words::{self, localize};
 use quorate::model::{Lang, Span, SpanRange, Text};
@@ -140,21 +140,8 @@ fn shape_row(
     let slide = on_change
         .reform(move |(hundredths, gesture): (u64, u32)| (make(hundredths as f64 / 100.0), Some(gesture)));
     let text = words::format_number(shape, 2);
-    let name = name.get(*lang);
-    render_setting_row(
-        name,
-        text.clone(),
-        html! {
-            <Slider
-                host={props.host.clone()}
-                label={format!("{label}: {name}")}
-                value={(shape * 100.0).round().max(0.0) as u64}
-                scale={SliderScale::Linear { min, max }}
-                {text}
-                on_change={slide}
-            />
-        },
-    )
+    let (value, scale) = ((shape * 100.0).round().max(0.0) as u64, SliderScale::Linear { min, max });
+    render_slider_row(&props.host, Some(label.as_str()), name.get(*lang), value, text, scale, slide)
 }
 
 fn distribution_index(delay: &Delay) -> usize {

@@ -20,6 +20,7 @@ pub(crate) use deciding::render_deciding_settings;
 pub(crate) use delay::DelayEditor;
 pub(crate) use verdict::SpecById;
 
+use crate::controls::{Slider, SliderScale};
 use crate::host::{ByAddress, Host, PanelProps};
 use crate::platform::dom;
 use quorate::model::Lang;
@@ -121,4 +122,20 @@ pub(crate) fn render_setting_row(
             <span class="row-control">{ control }</span>
         </div>
     }
+}
+
+/// Renders a setting's row with a slider, and `text` as its value. The slider's label starts with the setting's `owner`.
+pub(crate) fn render_slider_row(
+    host: &Host,
+    owner: Option<&str>,
+    name: &str,
+    value: u64,
+    text: String,
+    scale: SliderScale,
+    on_change: Callback<(u64, u32)>,
+) -> Html {
+    let label = owner.map_or_else(|| name.to_owned(), |owner| format!("{owner}: {name}"));
+    let slider =
+        html! { <Slider host={host.clone()} {label} {value} {scale} text={text.clone()} {on_change} /> };
+    render_setting_row(name.to_owned(), text, slider)
 }

@@ -1,7 +1,7 @@
 //! The editor for links and disks.
 
-use super::{DelayEditor, SetupSectionProps, render_collapsible, render_setting_row};
-use crate::controls::{Slider, SliderScale, Toggle};
+use super::{DelayEditor, SetupSectionProps, render_collapsible, render_slider_row};
+use crate::controls::{SliderScale, Toggle};
 use crate::words;
 use quorate::session::{Command, SetupEdit};
 use quorate::sim::{Delay, Network as Links};
@@ -23,20 +23,8 @@ pub(super) fn NetworkSection(props: &SetupSectionProps) -> Html {
     let share = |name: quorate::model::Text, ppm: u32, change: fn(Links, u64) -> Links| {
         let text = words::format_ppm_as_percent(ppm);
         let value = u64::from(ppm) / 100;
-        render_setting_row(
-            name.get(lang),
-            text.clone(),
-            html! {
-                <Slider
-                    host={props.host.clone()}
-                    label={name.get(lang)}
-                    {value}
-                    scale={SliderScale::Cubic { min: 0, max: RATE_SLIDER_MAX }}
-                    {text}
-                    on_change={edit(change)}
-                />
-            },
-        )
+        let scale = SliderScale::Cubic { min: 0, max: RATE_SLIDER_MAX };
+        render_slider_row(&props.host, None, name.get(lang), value, text, scale, edit(change))
     };
     let set_delay = {
         let (host, links) = (props.host.clone(), links.clone());

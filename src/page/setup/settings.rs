@@ -1,7 +1,7 @@
 //! The settings of the protocol: timings, switches and flaws.
 
-use super::{SetupSectionProps, render_collapsible, render_setting_row};
-use crate::controls::{LinkMatrix, Picker, Slider, SliderScale, TimeInput, Toggle, render_time_range};
+use super::{SetupSectionProps, render_collapsible, render_setting_row, render_slider_row};
+use crate::controls::{LinkMatrix, Picker, SliderScale, TimeInput, Toggle, render_time_range};
 use crate::words::{self, localize};
 use quorate::model::{Setting, SettingGroup, SettingKind, SettingValue, Span};
 use quorate::scenario::Parameter;
@@ -64,7 +64,6 @@ pub(super) fn render_control(props: &SetupSectionProps, setting: &'static Settin
             render_setting_row(name, "", render_time_range(name, lang, now, (least, most), false, &on_change))
         }
         (SettingKind::Number { least, most, .. }, SettingValue::Number(now)) => {
-            let text = now.to_string();
             let slide = Callback::from(move |(number, gesture)| set(number, Some(gesture)));
             let (least, most) = (u64::from(least), u64::from(most));
             let scale = if most - least > 200 {
@@ -72,13 +71,7 @@ pub(super) fn render_control(props: &SetupSectionProps, setting: &'static Settin
             } else {
                 SliderScale::Linear { min: least, max: most }
             };
-            render_setting_row(
-                name,
-                text.clone(),
-                html! {
-                    <Slider host={props.host.clone()} label={name} value={u64::from(now)} {scale} {text} on_change={slide} />
-                },
-            )
+            render_slider_row(&props.host, None, name, now.into(), now.to_string(), scale, slide)
         }
         (SettingKind::Links, SettingValue::Links(links)) => {
             let on_draw = set_value.reform(SettingValue::Links);

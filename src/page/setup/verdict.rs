@@ -2,10 +2,10 @@
 //! If the run fails despite a safe rule, the verdict says so and omits the check mark.
 
 use super::byzantine_verdict::ByzantineVerdict;
-use super::{SetupSectionProps, render_setting_row};
+use super::{SetupSectionProps, render_slider_row};
+use crate::controls::SliderScale;
 use crate::controls::icons::{Icon, icon};
 use crate::controls::terms::render_with_tooltips;
-use crate::controls::{Slider, SliderScale};
 use crate::host::Host;
 use crate::words::{self, localize};
 use quorate::model::{Lang, NodeSet, Spec};
@@ -92,6 +92,7 @@ fn RuleVerdict(props: &RuleVerdictProps) -> Html {
     let set_up = Callback::from(move |(place, _): (u64, u32)| up.set(place));
     let up_text = format!("{} %", words::format_number(p * 100.0, 2));
     let place = NODE_UP_PROBABILITIES.iter().position(|known| *known == p).unwrap_or(0) as u64;
+    let scale = SliderScale::Linear { min: 0, max: NODE_UP_PROBABILITIES.len() as u64 - 1 };
     let good = safe && impossible.is_none();
     let fine = |head: &(String, String)| {
         good || analysis
@@ -125,16 +126,7 @@ fn RuleVerdict(props: &RuleVerdictProps) -> Html {
                 </div>
             </div>
             if quorums {
-                { render_setting_row(words::AVAILABILITY.get(lang), up_text.clone(), html! {
-                    <Slider
-                        host={props.host.clone()}
-                        label={words::AVAILABILITY.get(lang)}
-                        value={place}
-                        scale={SliderScale::Linear { min: 0, max: NODE_UP_PROBABILITIES.len() as u64 - 1 }}
-                        text={up_text}
-                        on_change={set_up}
-                    />
-                }) }
+                { render_slider_row(host, None, words::AVAILABILITY.get(lang), place, up_text, scale, set_up) }
                 <p class="alive">{ describe_availability(availability, lang) }</p>
             }
         </div>

@@ -3,7 +3,7 @@
 use super::source::name_for_address;
 use super::{SharedAnalysis, replace_cluster, words};
 use crate::controls::icons::{Icon, icon};
-use crate::controls::{NumberBox, Picker, TextBox, Toggle};
+use crate::controls::{NumberBox, Picker, TextBox, Toggle, edit_state};
 use crate::host::Host;
 use crate::words::localize;
 use quorate::model::{Lang, Text};
@@ -226,10 +226,7 @@ pub(super) fn ClusterEditor(props: &ClusterEditorProps) -> Html {
     if props.asks {
         is_open.set(true);
     }
-    let toggle = {
-        let is_open = is_open.clone();
-        Callback::from(move |_| is_open.set(!*is_open))
-    };
+    let toggle = edit_state(&is_open, |is_open, _: MouseEvent| *is_open = !*is_open);
     let systems: Vec<AttrValue> = System::ALL.iter().map(|system| system.name().into()).collect();
     let chosen = System::ALL.iter().position(|system| *system == cluster.system).unwrap_or(0);
     let on_pick =

@@ -1,7 +1,7 @@
 //! Controls for choosing a ready-made cluster or importing the user's own configuration.
 
 use super::{open_cluster, words};
-use crate::controls::Picker;
+use crate::controls::{Picker, edit_state};
 use crate::host::Host;
 use crate::words::{NOT_OPENED, localize};
 use js_sys::Array;
@@ -97,10 +97,7 @@ pub(super) fn ClusterImportForm(props: &ClusterImportFormProps) -> Html {
         ready.into_iter().for_each(|cluster| open_cluster(host, &cluster, false));
         again.force_update();
     });
-    let toggle = {
-        let is_pasting = is_pasting.clone();
-        Callback::from(move |_| is_pasting.set(!*is_pasting))
-    };
+    let toggle = edit_state(&is_pasting, |is_pasting, _: MouseEvent| *is_pasting = !*is_pasting);
     let read = {
         let (host, area, is_pasting) = (host.clone(), area.clone(), is_pasting.clone());
         Callback::from(move |_| {

@@ -116,8 +116,7 @@ fn simulate_failure_row(host: &Host, known: &SharedAnalysis, index: usize) -> Re
     host.perform(Open::Scenario(Box::new(run), None));
     host.perform(Playback::Play);
     // On a phone, the diagram is above the table.
-    let page = dom::document().and_then(|document| document.query_selector(".page").ok().flatten());
-    page.inspect(|page| page.set_scroll_top(0));
+    dom::query_selector(".page").inspect(|page| page.set_scroll_top(0));
     Ok(())
 }
 

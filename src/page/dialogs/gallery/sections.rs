@@ -2,6 +2,7 @@
 
 use super::about::render_protocol_info;
 use super::{GalleryProps, open_scenario_on_click, render_card, render_scenario_card};
+use crate::controls::edit_state;
 use crate::words::{self, localize};
 use quorate::catalogue::{Entry, PROTOCOLS, Problem};
 use quorate::model::Text;
@@ -101,10 +102,7 @@ fn ExpandableRow(ExpandableRowProps { props, row }: &ExpandableRowProps) -> Html
         let label = localize(words::GALLERY_PLAY, lang, &[("protocol", name)]);
         html! { <button class="btn" type="button" aria-label={label} onclick={open_scenario_on_click(props, first)}>{ words::WATCH_PLAY.get(lang) }</button> }
     });
-    let onclick = {
-        let is_open = is_open.clone();
-        move |_| is_open.set(!*is_open)
-    };
+    let onclick = edit_state(&is_open, |is_open, _: MouseEvent| *is_open = !*is_open);
     let count = (scenarios.len() + 2 * usize::from(entry.is_some())).to_string();
     html! {
         <div class="gallery-protocol">

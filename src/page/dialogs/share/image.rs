@@ -3,7 +3,7 @@
 
 use super::snapshot;
 use crate::controls::icons::{Icon, icon};
-use crate::controls::{ImageButtons, ImageSource, NumberBox};
+use crate::controls::{ImageButtons, ImageSource, NumberBox, edit_state};
 use crate::host::Host;
 use crate::host::sliced::run_time_sliced;
 use crate::platform::parts::{self, later};
@@ -113,12 +113,10 @@ pub(super) fn SaveAnimation(ImageProps { host, title, lang }: &ImageProps) -> Ht
     let (scenario, lang) = (host.read(|session| Rc::clone(session.focused().scenario())), *lang);
     let end = Time(scenario.duration.0);
     let bound = |index: usize, label: Text| {
-        let (value, stretch) = (stretch[index].min(end).as_ms(), stretch.clone());
-        let on_change = move |ms: Option<f64>| {
-            let mut bounds = *stretch;
+        let value = stretch[index].min(end).as_ms();
+        let on_change = edit_state(&stretch, move |bounds, ms: Option<f64>| {
             bounds[index] = ms.map_or(bounds[index], |ms| Time((ms * 1e3).round() as u64));
-            stretch.set(bounds);
-        };
+        });
         html! { <NumberBox label={label.get(lang)} value={Some(value)} min={0.0} max={end.as_ms()} step={0.001} {on_change} /> }
     };
     // The dialog's only strong reference, so that closing the dialog cancels the work.

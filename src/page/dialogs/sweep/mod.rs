@@ -9,13 +9,13 @@ use self::bars::{SweepBars, metric_label_and_unit};
 use self::curves::render_cdf_chart;
 use self::tables::{grid_axes, render_grid, render_table};
 use super::search::{
-    SearchProps, cancel_button, open_revision, render_icon_button, render_own_results, render_result_buttons,
-    render_search_title, render_skipped_checks, screen_reader_status, use_form_state,
+    SearchProps, cancel_button, render_icon_button, render_own_results, render_result_buttons,
+    render_search_title, render_skipped_checks, screen_reader_status, search_open_scenario, use_form_state,
 };
 use crate::canvas::words::LEADS_FIRST;
 use crate::controls::icons::Icon;
 use crate::controls::progress::render_progress_bar;
-use crate::controls::{NumberBox, Picker, input_value};
+use crate::controls::{NumberBox, Picker, edit_state, input_value};
 use crate::host::Host;
 use crate::host::searches::{BackgroundSearch, SearchKind, SearchStatus, use_searches};
 use crate::platform::dom;
@@ -178,22 +178,17 @@ pub(crate) fn SweepTab(props: &SearchProps) -> Html {
     let start = {
         let (searches, host, form, is_own) = (props.searches.clone(), host.clone(), (*form).clone(), *is_own);
         Callback::from(move |_: MouseEvent| {
-            let (document, subject) = host.read(|session| {
-                let title = |lang| words::scenario_title(session, lang);
+            let document = host.read(|session| {
                 let scenario = session.focused().scenario();
                 let document = if is_own {
                     to_json(&with_capped_seeds(scenario))
                 } else {
                     form.to_scenario_json(scenario)
                 };
-                (session.extend_sweep(&document).unwrap_or(document), LocalizedText::each(title))
+                session.extend_sweep(&document).unwrap_or(document)
             });
-            searches.start(
-                SearchKind::Sweep,
-                TaskRequest::Sweep(SweepRequest { document }),
-                subject,
-                open_revision(&host),
-            );
+            let request = TaskRequest::Sweep(SweepRequest { document });
+            search_open_scenario(&host, &searches, SearchKind::Sweep, request);
         })
     };
     let other = Callback::from(is_own.setter()).reform(|_: MouseEvent| false);
@@ -331,12 +326,7 @@ fn render_form(
             metric.set(place.checked_sub(measures.len()).map(|place| SweepMetric::ALL[place]));
         })
     };
-    let seeds = {
-        let form = form.clone();
-        Callback::from(move |seeds: Option<f64>| {
-            form.set(SweepForm { seed_count: seeds.map_or(1, |seeds| seeds as u32), ..(*form).clone() })
-        })
-    };
+    let seeds = edit_state(form, |form, seeds: Option<f64>| form.seed_count = seeds.map_or(1, |n| n as u32));
     html! {
         <div class="sweep-form">
             { row(texts::VARY, &form.varied_fields[0], set(|form, text| form.varied_fields[0] = text)) }
