@@ -1,9 +1,9 @@
 //! Builds a class's grade table from submissions that were exported from an online form.
 
-use super::{ClassDialogProps, current_lesson, words};
+use super::{current_lesson, words};
 use crate::controls::icons::{Icon, icon};
 use crate::host::sliced::run_time_sliced;
-use crate::host::{ClassroomDialog, DialogKind, Host};
+use crate::host::{ClassroomDialog, DialogKind, Host, PanelDialogProps};
 use crate::platform::dom;
 use crate::platform::worker::WorkerHandle;
 use crate::script::{self, words::TEST};
@@ -105,7 +105,7 @@ async fn test_student_script(scenario: &Scenario, is_waiting: impl Fn() -> bool)
 }
 
 #[component]
-pub(super) fn GradesDialogBody(props: &ClassDialogProps) -> Html {
+pub(super) fn GradesDialogBody(props: &PanelDialogProps) -> Html {
     let (host, lang) = (props.panel.host.clone(), props.panel.lang);
     let state = use_state(|| GradingState::Grading((0, 0)));
     let setter = state.setter();

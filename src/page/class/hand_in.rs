@@ -1,10 +1,10 @@
 //! The student's dialog, which shows their name, their progress and the link that they hand in.
 
 use super::scorm::Lms;
-use super::{ClassDialogProps, has_student_name, sign_in, words, work_tracker};
+use super::{has_student_name, sign_in, words, work_tracker};
 use crate::controls::CopyBox;
 use crate::controls::icons::{Icon, icon};
-use crate::host::{ClassroomDialog, DialogKind, Host, storage, student};
+use crate::host::{ClassroomDialog, DialogKind, Host, PanelDialogProps, storage, student};
 use crate::platform::dom;
 use crate::script::homework;
 use crate::words::{format_number, localize};
@@ -18,7 +18,7 @@ use yew::prelude::*;
 const NAME_INPUT_ID: &str = "student";
 
 #[component]
-pub(super) fn HandInDialogBody(props: &ClassDialogProps) -> Html {
+pub(super) fn HandInDialogBody(props: &PanelDialogProps) -> Html {
     let (host, lang) = (&props.panel.host, props.panel.lang);
     let handout = host.read(|session| Rc::clone(session.opened()));
     let name = || html! { <div><StudentNameForm ..props.clone() /></div> };
@@ -104,7 +104,7 @@ pub(super) fn HandInDialogBody(props: &ClassDialogProps) -> Html {
 }
 
 /// Renders a button that reopens the student's saved attempt at a goal.
-fn render_reopen_button(props: &ClassDialogProps, story_step: usize, attempt: Scenario) -> Html {
+fn render_reopen_button(props: &PanelDialogProps, story_step: usize, attempt: Scenario) -> Html {
     let (host, on_close) = (props.panel.host.clone(), props.on_close.clone());
     let onclick = move |_| {
         let handout = host.read(|session| (**session.opened()).clone());
@@ -143,7 +143,7 @@ fn render_code_submission(host: &Host, work: &Scenario, lang: Lang) -> Html {
 
 /// Asks for the student's name. The field is not prefilled, because the previous name may be another student's.
 #[component]
-fn StudentNameForm(props: &ClassDialogProps) -> Html {
+fn StudentNameForm(props: &PanelDialogProps) -> Html {
     let (host, lang) = (&props.panel.host, props.panel.lang);
     let input = use_node_ref();
     let has_room = use_memo((), |()| storage::has_free_space());

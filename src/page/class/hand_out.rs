@@ -1,11 +1,11 @@
 //! The teacher's dialog. It exports the students' copy of a lesson as a link, a page or a SCORM package, and opens
 //! their submissions for grading.
 
-use super::{ClassDialogProps, current_lesson, open_class_list, scorm, words};
+use super::{current_lesson, open_class_list, scorm, words};
 use crate::controls::icons::{Icon, icon};
 use crate::controls::{CopyBox, Toggle};
-use crate::host::ByAddress;
 use crate::host::links::save_page;
+use crate::host::{ByAddress, PanelDialogProps};
 use crate::lesson::{UnfinishedLessonWarning, use_story_validation};
 use crate::platform::{dom, files};
 use crate::words::{NO_PAGE, SAVE_PAGE};
@@ -17,7 +17,7 @@ use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 #[component]
-pub(super) fn HandOutDialogBody(props: &ClassDialogProps) -> Html {
+pub(super) fn HandOutDialogBody(props: &PanelDialogProps) -> Html {
     let (host, lang) = (&props.panel.host, props.panel.lang);
     let varies = use_state(|| false);
     let is_level = host.read(|session| current_lesson(session).level_index().is_some());

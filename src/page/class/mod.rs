@@ -12,7 +12,7 @@ pub(crate) mod words;
 mod work_tracker;
 
 use crate::controls::Dialog;
-use crate::host::{ClassroomDialog, PanelProps, student};
+use crate::host::{ClassroomDialog, PanelDialogProps, student};
 use grades::GradesDialogBody;
 pub(crate) use grades::open_class_list;
 use hand_in::HandInDialogBody;
@@ -34,14 +34,8 @@ pub(crate) fn has_student_name(session: &Session) -> bool {
     student::handout_owner(session.opened()).is_some()
 }
 
-#[derive(Clone, PartialEq, Properties)]
-pub(crate) struct ClassDialogProps {
-    pub(crate) panel: PanelProps,
-    pub(crate) on_close: Callback<()>,
-}
-
 /// Renders the dialog for handing out, handing in or grading.
-pub(crate) fn render_dialog(step: ClassroomDialog, props: ClassDialogProps) -> Html {
+pub(crate) fn render_dialog(step: ClassroomDialog, props: PanelDialogProps) -> Html {
     let (lang, on_close) = (props.panel.lang, props.on_close.clone());
     let (title, body) = match step {
         ClassroomDialog::HandOut => (words::HAND_OUT, html! { <HandOutDialogBody ..props /> }),

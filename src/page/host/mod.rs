@@ -26,7 +26,7 @@ pub(crate) use lazy_functions::{
     SequenceProps, TopologyGesture,
 };
 pub(crate) use page::Page;
-pub(crate) use props::{ByAddress, PanelProps};
+pub(crate) use props::{ByAddress, PanelDialogProps, PanelProps};
 pub(crate) use tab::InspectorTab;
 
 use crate::words::{self, format_number, localize};

@@ -4,7 +4,7 @@ use super::Host;
 use quorate::model::Lang;
 use quorate::scenario::Scenario;
 use std::rc::Rc;
-use yew::Properties;
+use yew::{Callback, Properties};
 
 /// The properties common to all panels.
 #[derive(Clone, PartialEq, Properties)]
@@ -15,6 +15,13 @@ pub(crate) struct PanelProps {
     pub(crate) version: u32,
     /// The interface language.
     pub(crate) lang: Lang,
+}
+
+/// The properties of a dialog that reads the session.
+#[derive(Clone, PartialEq, Properties)]
+pub(crate) struct PanelDialogProps {
+    pub(crate) panel: PanelProps,
+    pub(crate) on_close: Callback<()>,
 }
 
 /// A shared value that is compared by address, which is fast.

@@ -1,6 +1,6 @@
 //! The course controls around the code editor: the exercise menu, the task description and the student's saved drafts.
 
-use super::{click_handler, drafts, exercises, homework, source_code, words};
+use super::{drafts, exercises, homework, source_code, words};
 use crate::controls::Picker;
 use crate::host::{ClassroomDialog, DialogKind, Host, storage, student};
 use crate::platform::dom;
@@ -73,7 +73,7 @@ pub(super) fn render_task_description(
     let button = |text: Text, onclick: Callback<MouseEvent>| {
         html! { <button class="text-button" type="button" {onclick}>{ text.get(lang) }</button> }
     };
-    let reset = click_handler(host, move |host| {
+    let reset = host.callback(move |host, _| {
         let starter = host.read(homework::current_handout).and_then(|handout| {
             storage::load_starter_code(&drafts::homework_storage_key(exercise, &handout))
         });
@@ -84,11 +84,10 @@ pub(super) fn render_task_description(
             host.notify(crate::platform::dom::with_platform_keys(words::WAS_RESET.get(lang)));
         }
     });
-    let usual = click_handler(host, move |host| {
-        exercises::open_with_code(host, exercise, Some(host.read(source_code)))
-    });
+    let usual =
+        host.callback(move |host, _| exercises::open_with_code(host, exercise, Some(host.read(source_code))));
     let solved = exercise.filter(|_| host.read(homework::current_handout).is_none());
-    let solve = solved.map(|exercise| click_handler(host, move |host| show_solution(host, exercise)));
+    let solve = solved.map(|exercise| host.callback(move |host, _| show_solution(host, exercise)));
     let task = exercise.map_or(words::FREE_TASK, |exercise| exercise.task).get(lang);
     html! {
         <details class="code-task" open={!is_folded}>
@@ -143,11 +142,11 @@ pub(super) fn render_draft_notice(
         return Some(html! { <p class="code-note"><span>{ words::WAS_SHARED.get(lang) }</span></p> });
     }
     // The buttons disappear with the notice, so move the focus to the panel.
-    let back = click_handler(host, move |host| {
+    let back = host.callback(move |host, _| {
         exercises::open(host, exercise);
         dom::focus("#code");
     });
-    let keep = click_handler(host, |host| {
+    let keep = host.callback(|host, _| {
         drafts::save_open_code(host);
         host.refresh();
         dom::focus("#code");

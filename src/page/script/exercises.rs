@@ -1,6 +1,6 @@
 //! Opens exercises and the user's own code, from the gallery, the protocol menu or a file.
 
-use super::{click_handler, drafts, homework, when_interpreter_ready, words};
+use super::{drafts, homework, when_interpreter_ready, words};
 use crate::controls::icons::{Icon, icon};
 use crate::host::mode::is_exercise;
 use crate::host::{Host, student};
@@ -121,7 +121,7 @@ pub(crate) fn switch_to_user_code(host: &Host) {
 pub(crate) fn render_gallery_cards(host: &Host, on_close: &Callback<()>, lang: Lang) -> Html {
     let card = |exercise| {
         let on_close = on_close.clone();
-        let onclick = click_handler(host, move |host| {
+        let onclick = host.callback(move |host, _| {
             on_close.emit(());
             open_in_editor(host, exercise);
         });

@@ -124,8 +124,3 @@ pub(crate) fn render_message_body(message: &Fact, lang: Lang) -> Option<Html> {
 fn source_code(session: &Session) -> String {
     session.focused().scenario().script().unwrap_or_default().to_owned()
 }
-
-/// Returns a click handler that calls `act` with the host.
-fn click_handler(host: &Host, act: impl Fn(&Host) + 'static) -> Callback<MouseEvent> {
-    host.callback(move |host, _| act(host))
-}

@@ -1,7 +1,7 @@
 //! The code panel, with the task description above the editor, and errors and test results below it.
 
 use super::editor::{self, CodeEditor};
-use super::{click_handler, course, drafts, help, homework, source_code, testing, words};
+use super::{course, drafts, help, homework, source_code, testing, words};
 use crate::controls::icons::{Icon, icon};
 use crate::host::{DialogKind, Host, PanelProps};
 use crate::platform::dom;
@@ -47,7 +47,7 @@ pub(super) fn CodePanel(props: &PanelProps) -> Html {
 
 /// Returns a click handler that downloads the code.
 fn download_on_click(host: &Host, exercise: Option<&'static Exercise>) -> Callback<MouseEvent> {
-    click_handler(host, move |host| {
+    host.callback(move |host, _| {
         let name = format!("{}.js", exercise.map_or("node", |exercise| exercise.id));
         _ = dom::save_file(&name, "text/javascript", &host.read(source_code));
     })
@@ -87,7 +87,7 @@ fn render_script_error(host: &Host, lang: Lang) -> Option<Html> {
             .map(|(line, violation)| (line, violation.witness.sentence(lang)))
     })?;
     let onclick =
-        click_handler(host, move |host| _ = editor::loaded_editor(host).inspect(|editor| editor.go_to(line)));
+        host.callback(move |host, _| _ = editor::loaded_editor(host).inspect(|editor| editor.go_to(line)));
     Some(html! {
         <p>
             if line > 0 {

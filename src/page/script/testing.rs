@@ -1,6 +1,6 @@
 //! The *Test* button: runs the checks of the open code in the worker, lists them, and plays the smallest failure.
 
-use super::{click_handler, drafts, editor, exercises, homework, rerun, source_code, words};
+use super::{drafts, editor, exercises, homework, rerun, source_code, words};
 use crate::controls::icons::{Icon, icon};
 use crate::controls::progress::render_progress_bar;
 use crate::host::searches::SearchStatus;
@@ -207,15 +207,13 @@ fn play_failure(host: &Host, test: &CodeTest) {
 /// Renders the *Test* button, which becomes *Cancel* during a test. Both use the same element so that it keeps the
 /// focus.
 pub(super) fn render_test_button(host: &Host, lang: Lang) -> Html {
-    let (name, mark, onclick) =
-        match CodeTest::for_open_exercise(host).filter(|test| test.status == SearchStatus::Running) {
-            Some(_) => (
-                CANCEL,
-                Icon::Close,
-                click_handler(host, |host| update_status(host, SearchStatus::Cancelled, None)),
-            ),
-            None => (words::TEST, Icon::Play, click_handler(host, start)),
-        };
+    let is_running =
+        CodeTest::for_open_exercise(host).is_some_and(|test| test.status == SearchStatus::Running);
+    let (name, mark, onclick) = if is_running {
+        (CANCEL, Icon::Close, host.callback(|host, _| update_status(host, SearchStatus::Cancelled, None)))
+    } else {
+        (words::TEST, Icon::Play, host.callback(|host, _| start(host)))
+    };
     html! { <button class="btn primary" type="button" title={crate::platform::dom::with_platform_keys(words::TEST_HELP.get(lang))} {onclick}>{ icon(mark) }{ name.get(lang) }</button> }
 }
 
@@ -262,7 +260,7 @@ fn render_line_button(host: &Host, test: &CodeTest, lang: Lang) -> Option<Html> 
     let has_defect = host.read(|session| quorate::script::defect(session.run()).is_some());
     let line = test.report.as_ref()?.failure.as_ref()?.line.filter(|_| !has_defect)?;
     let onclick =
-        click_handler(host, move |host| _ = editor::loaded_editor(host).inspect(|editor| editor.go_to(line)));
+        host.callback(move |host, _| _ = editor::loaded_editor(host).inspect(|editor| editor.go_to(line)));
     Some(
         html! { <button class="btn" type="button" {onclick}>{ localize(words::LINE, lang, &[("n", &line.to_string())]) }</button> },
     )
@@ -281,10 +279,7 @@ fn render_check(check: &TestCheck, lang: Lang) -> Html {
 fn render_next_button(host: &Host, test: &CodeTest, lang: Lang) -> Option<Html> {
     let (name, onclick) = if test.failing_scenario_json().is_some() {
         let test = test.clone();
-        (
-            words::WATCH_FAILURE.get(lang).to_owned(),
-            click_handler(host, move |host| play_failure(host, &test)),
-        )
+        (words::WATCH_FAILURE.get(lang).to_owned(), host.callback(move |host, _| play_failure(host, &test)))
     } else if host.read(homework::current_handout).is_some() {
         (
             words::HAND_IN_CODE.get(lang).to_owned(),
@@ -295,7 +290,7 @@ fn render_next_button(host: &Host, test: &CodeTest, lang: Lang) -> Option<Html> 
         let next = next.filter(|_| test.is_passed() && !host.is_embedded())?;
         (
             localize(words::NEXT, lang, &[("title", &exercises::title(next, lang))]),
-            click_handler(host, move |host| exercises::open_in_editor(host, next)),
+            host.callback(move |host, _| exercises::open_in_editor(host, next)),
         )
     };
     Some(html! { <button class="btn" type="button" {onclick}>{ name }</button> })

@@ -4,11 +4,10 @@ mod file;
 mod poster;
 mod snippet;
 
-use super::share::ShareProps;
 use crate::controls::{CopyBox, Dialog, SegmentedControl, input_value, render_inline_code};
 use crate::host::mode::PageMode;
 use crate::host::url_options::{EmbedControls, EmbedView};
-use crate::host::{ByAddress, Host, links, storage};
+use crate::host::{ByAddress, Host, PanelDialogProps, links, storage};
 use crate::platform::dom;
 use crate::timeline::outcome_bar;
 use crate::{canvas, words};
@@ -127,7 +126,7 @@ fn render_option_row(label: Text, options: &[Text], state: &UseStateHandle<usize
 }
 
 #[component]
-pub(crate) fn EmbedDialog(props: &ShareProps) -> Html {
+pub(crate) fn EmbedDialog(props: &PanelDialogProps) -> Html {
     let (host, lang) = (&props.panel.host, props.panel.lang);
     // All other embeds refer to this page's address.
     let is_file_only = !dom::has_shareable_url();

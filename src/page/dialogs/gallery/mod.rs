@@ -9,7 +9,7 @@ mod thumbnail;
 use crate::controls::book::{base_url, render_essay_link, render_search_link};
 use crate::controls::{Dialog, input_value};
 use crate::host::url_options::search_query;
-use crate::host::{DialogKind, PanelProps, storage};
+use crate::host::{DialogKind, PanelDialogProps, storage};
 use crate::platform::dom;
 use crate::words::{self, localize};
 use quorate::lookup::{self, SearchItem, SearchItemKind};
@@ -21,14 +21,8 @@ use sections::{render_protocol_sections, render_section};
 use thumbnail::Thumbnail;
 use yew::prelude::*;
 
-#[derive(Clone, PartialEq, Properties)]
-pub(crate) struct GalleryProps {
-    pub(crate) panel: PanelProps,
-    pub(crate) on_close: Callback<()>,
-}
-
 #[component]
-pub(crate) fn Gallery(props: &GalleryProps) -> Html {
+pub(crate) fn Gallery(props: &PanelDialogProps) -> Html {
     let lang = props.panel.lang;
     let search = use_state_eq(|| search_query().unwrap_or_default());
     // The query applies once, and not after a reload or when the gallery is opened again.
@@ -74,7 +68,7 @@ pub(crate) fn Gallery(props: &GalleryProps) -> Html {
 
 /// Renders the search results. Exercises and real clusters appear as whole sections, which come first if they are
 /// the best match.
-fn render_search_results(props: &GalleryProps, query: &str, found: &[SearchItem]) -> Html {
+fn render_search_results(props: &PanelDialogProps, query: &str, found: &[SearchItem]) -> Html {
     let in_book = render_search_link(query.trim(), props.panel.lang);
     let (lang, query) = (props.panel.lang, query.trim().to_lowercase());
     let scenario =
@@ -129,7 +123,7 @@ fn render_search_results(props: &GalleryProps, query: &str, found: &[SearchItem]
 }
 
 /// Renders the tour and the levels, followed by the stories in which the user has reached a goal.
-fn render_starter_sections(props: &GalleryProps) -> Html {
+fn render_starter_sections(props: &PanelDialogProps) -> Html {
     let lang = props.panel.lang;
     let cards = |scenarios: &[&Scenario]| {
         html! { <ul class="gallery-cards">{ for scenarios.iter().map(|own| render_scenario_card(props, own)) }</ul> }
@@ -160,7 +154,7 @@ fn render_closest_match_hint(system: &str, story: &Scenario, lang: Lang) -> Html
 }
 
 /// Renders the section that opens the fault-tolerance table of a real cluster.
-fn render_real_cluster_section(props: &GalleryProps) -> Html {
+fn render_real_cluster_section(props: &PanelDialogProps) -> Html {
     let (lang, onclick) =
         (props.panel.lang, props.panel.host.show_dialog_on_click(DialogKind::FaultTolerance));
     let systems: Vec<&str> = System::ALL.iter().map(|system| system.name()).collect();
@@ -174,7 +168,7 @@ fn render_real_cluster_section(props: &GalleryProps) -> Html {
 }
 
 /// Returns a click handler that opens a scenario and closes the gallery.
-fn open_scenario_on_click(props: &GalleryProps, scenario: &Scenario) -> Callback<MouseEvent> {
+fn open_scenario_on_click(props: &PanelDialogProps, scenario: &Scenario) -> Callback<MouseEvent> {
     let (host, on_close, scenario) = (props.panel.host.clone(), props.on_close.clone(), scenario.clone());
     Callback::from(move |_| {
         host.perform(Open::Scenario(Box::new(scenario.clone()), None));
@@ -183,7 +177,7 @@ fn open_scenario_on_click(props: &GalleryProps, scenario: &Scenario) -> Callback
 }
 
 /// Renders the card of a gallery scenario, which says what it teaches.
-fn render_scenario_card(props: &GalleryProps, scenario: &Scenario) -> Html {
+fn render_scenario_card(props: &PanelDialogProps, scenario: &Scenario) -> Html {
     let lang = props.panel.lang;
     render_card(
         props,
@@ -193,7 +187,7 @@ fn render_scenario_card(props: &GalleryProps, scenario: &Scenario) -> Html {
     )
 }
 
-fn render_card(props: &GalleryProps, title: &str, line: &str, shown: &Scenario) -> Html {
+fn render_card(props: &PanelDialogProps, title: &str, line: &str, shown: &Scenario) -> Html {
     let lang = props.panel.lang;
     let current = props.panel.host.read(|session| !shown.id.is_empty() && session.scenario().id == shown.id);
     let name = shown.spec().name.get(lang);

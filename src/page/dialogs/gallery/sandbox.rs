@@ -1,13 +1,13 @@
 //! The gallery cards that open a protocol's sandbox.
 
-use super::GalleryProps;
+use crate::host::PanelDialogProps;
 use crate::words::{self, localize};
 use quorate::catalogue::{Entry, PROTOCOLS};
 use quorate::model::Lang;
 use yew::prelude::*;
 
 /// Renders the card that opens a protocol's sandbox.
-pub(super) fn render_card(props: &GalleryProps, entry: &'static Entry) -> Html {
+pub(super) fn render_card(props: &PanelDialogProps, entry: &'static Entry) -> Html {
     let (host, lang) = (props.panel.host.clone(), props.panel.lang);
     html! {
         <li key="sandbox">
@@ -20,7 +20,7 @@ pub(super) fn render_card(props: &GalleryProps, entry: &'static Entry) -> Html {
 }
 
 /// Renders the sandbox section if the query is empty, or consists of a sandbox keyword and an optional protocol name.
-pub(super) fn render_section(props: &GalleryProps, query: &str) -> Option<Html> {
+pub(super) fn render_section(props: &PanelDialogProps, query: &str) -> Option<Html> {
     let is_keyword = |word: &&str| {
         let mut keywords = Lang::ALL.iter().flat_map(|lang| words::SANDBOX_KEYWORDS.get(*lang).split(' '));
         keywords.any(|keyword| keyword == *word || word.len() > 3 && keyword.starts_with(word))

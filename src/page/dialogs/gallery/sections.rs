@@ -1,8 +1,9 @@
 //! The gallery's sections. Each is headed by a question and lists the protocols that answer it.
 
 use super::about::render_protocol_info;
-use super::{GalleryProps, open_scenario_on_click, render_card, render_scenario_card};
+use super::{open_scenario_on_click, render_card, render_scenario_card};
 use crate::controls::edit_state;
+use crate::host::PanelDialogProps;
 use crate::words::{self, localize};
 use quorate::catalogue::{Entry, PROTOCOLS, Problem};
 use quorate::model::Text;
@@ -42,7 +43,7 @@ pub(super) fn render_section(name: &'static str, inside: Html) -> Html {
 }
 
 /// Renders the protocol sections, followed by a section of scenarios that demonstrate failures.
-pub(super) fn render_protocol_sections(props: &GalleryProps) -> Html {
+pub(super) fn render_protocol_sections(props: &PanelDialogProps) -> Html {
     let lang = props.panel.lang;
     let row = |row: GalleryRow| html! { <ExpandableRow props={props.clone()} {row} /> };
     let of = |heading: Text| {
@@ -68,7 +69,7 @@ enum GalleryRow {
 
 #[derive(Clone, PartialEq, Properties)]
 struct ExpandableRowProps {
-    props: GalleryProps,
+    props: PanelDialogProps,
     row: GalleryRow,
 }
 
@@ -118,7 +119,7 @@ fn ExpandableRow(ExpandableRowProps { props, row }: &ExpandableRowProps) -> Html
 }
 
 /// Renders the card for a cluster that runs the protocol with no clients or faults.
-fn render_empty_cluster_card(props: &GalleryProps, entry: &'static Entry) -> Html {
+fn render_empty_cluster_card(props: &PanelDialogProps, entry: &'static Entry) -> Html {
     let (lang, opened) = (props.panel.lang, Scenario { clients: Vec::new(), ..Scenario::plain(entry, 5) });
     let title = localize(words::GALLERY_EMPTY, lang, &[("protocol", entry.spec.name.get(lang))]);
     render_card(props, &title, words::GALLERY_EMPTY_TEXT.get(lang), &opened)

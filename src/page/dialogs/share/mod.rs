@@ -7,7 +7,7 @@ use super::search::use_form_state;
 use crate::class;
 use crate::controls::icons::{Icon, icon};
 use crate::controls::{CopyBox, Dialog, ImageButtons, ImageSource, Toggle, input_value};
-use crate::host::{ClassroomDialog, DialogKind, PanelProps, links};
+use crate::host::{ClassroomDialog, DialogKind, PanelDialogProps, links};
 use crate::lesson::{UnfinishedLessonWarning, use_story_validation};
 use crate::platform::dom;
 use crate::words::{self, localize};
@@ -17,14 +17,8 @@ use quorate::scenario::{TITLE_MAX, to_json_pretty};
 use quorate::session::{Session, TimeSubject};
 use yew::prelude::*;
 
-#[derive(Clone, PartialEq, Properties)]
-pub(crate) struct ShareProps {
-    pub(crate) panel: PanelProps,
-    pub(crate) on_close: Callback<()>,
-}
-
 #[component]
-pub(crate) fn ShareDialog(props: &ShareProps) -> Html {
+pub(crate) fn ShareDialog(props: &PanelDialogProps) -> Html {
     let lang = props.panel.lang;
     html! {
         <Dialog title={words::SHARE_TITLE.get(lang)} {lang} wide=true on_close={props.on_close.clone()}>
@@ -39,7 +33,7 @@ fn should_link_to_playhead(session: &Session) -> bool {
 }
 
 #[component]
-fn ShareDialogBody(props: &ShareProps) -> Html {
+fn ShareDialogBody(props: &PanelDialogProps) -> Html {
     let (host, lang) = (&props.panel.host, props.panel.lang);
     let at_moment = use_state(|| host.read(should_link_to_playhead));
     let has_document = !host.read(Session::plays_recording);

@@ -3,7 +3,7 @@
 //! fetch it on demand, and the full page prefetches it while idle.
 
 use super::{App, Msg, player};
-use crate::class::{self, ClassDialogProps};
+use crate::class;
 use crate::controls::SegmentedControl;
 use crate::dialogs::embed::EmbedDialog;
 use crate::dialogs::find;
@@ -14,7 +14,9 @@ use crate::dialogs::share::ShareDialog;
 use crate::host::mode::{PageMode, models_real_cluster};
 use crate::host::searches::{SearchKind, Searches};
 use crate::host::url_options::{EmbedControls, EmbedView};
-use crate::host::{ClassroomDialog, DialogKind, Host, InspectorTab, Page, ShellRequest, links};
+use crate::host::{
+    ClassroomDialog, DialogKind, Host, InspectorTab, Page, PanelDialogProps, ShellRequest, links,
+};
 use crate::inspector::Inspector;
 use crate::lesson::{LessonEditor, SolutionRecorder};
 use crate::platform::dom::{self, Timeout};
@@ -549,10 +551,10 @@ fn view_dialog(app: &App, ctx: &Context<App>) -> Html {
             html! { <span /> }
         }
         Some(DialogKind::Gallery) => html! { <Gallery key="gallery" {panel} {on_close} /> },
-        Some(DialogKind::Classroom(step)) => class::render_dialog(step, ClassDialogProps { panel, on_close }),
+        Some(DialogKind::Classroom(step)) => class::render_dialog(step, PanelDialogProps { panel, on_close }),
         // For a student, sharing means submitting their work.
         Some(DialogKind::Share) if app.host.read(class::has_student_name) => {
-            class::render_dialog(ClassroomDialog::HandIn, ClassDialogProps { panel, on_close })
+            class::render_dialog(ClassroomDialog::HandIn, PanelDialogProps { panel, on_close })
         }
         Some(DialogKind::Share) => html! { <ShareDialog key="share" {panel} {on_close} /> },
         Some(DialogKind::Embed) => html! { <EmbedDialog key="embed" {panel} {on_close} /> },
