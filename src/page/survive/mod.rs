@@ -26,6 +26,7 @@ use table::FailureTable;
 use yew::prelude::*;
 
 /// A real cluster and its fault-tolerance table.
+#[derive(Clone)]
 struct AnalysedCluster {
     cluster: Cluster,
     tolerance_table: FaultToleranceReport,
@@ -36,14 +37,7 @@ struct AnalysedCluster {
 }
 
 /// A shared analysis that is compared by pointer, to avoid comparing large tables.
-#[derive(Clone)]
-struct SharedAnalysis(Rc<AnalysedCluster>);
-
-impl PartialEq for SharedAnalysis {
-    fn eq(&self, other: &Self) -> bool {
-        Rc::ptr_eq(&self.0, &other.0)
-    }
-}
+type SharedAnalysis = ByAddress<AnalysedCluster>;
 
 /// Opens the first ready-made cluster, unless a cluster is open.
 pub(crate) fn open_default_cluster(host: &Host) {
@@ -87,13 +81,8 @@ fn analyse_open_cluster(
         let durability_changes = last.take().and_then(|old| {
             compare_settings([(&old.0.cluster, &old.0.tolerance_table), (&cluster, &tolerance_table)])
         });
-        last.insert(SharedAnalysis(Rc::new(AnalysedCluster {
-            cluster,
-            tolerance_table,
-            simulation_note,
-            durability_changes,
-        })))
-        .clone()
+        let analysis = AnalysedCluster { cluster, tolerance_table, simulation_note, durability_changes };
+        last.insert(ByAddress(Rc::new(analysis))).clone()
     }))
 }
 

@@ -11,6 +11,7 @@ use crate::canvas::words;
 use crate::host::{ActionMarkersProps, ByAddress, Host, PanelProps};
 use crate::platform::dom;
 use crate::stage::run_diagrams::use_divergence_time;
+use crate::words::{LEFT_BEHIND, ONLY_LATE, format_time, localize};
 use quorate::draw::{self, round};
 use quorate::model::{Lang, NodeId, Time};
 use quorate::session::{Playback, Selection, Session};
@@ -152,20 +153,11 @@ fn render_failure_flags(host: &Host, lanes: &Lanes, lang: Lang) -> Html {
                 select_on_click: Selection::Stuck(place),
                 name: match quorate::check::lagging_nodes(run, stuck) {
                     Some(nodes) => {
-                        let (at, nodes) =
-                            (crate::words::format_time(stuck.at), host.format_node_list(nodes, lang));
-                        crate::words::localize(
-                            crate::words::LEFT_BEHIND,
-                            lang,
-                            &[("at", &at), ("nodes", &nodes)],
-                        )
+                        let (at, nodes) = (format_time(stuck.at), host.format_node_list(nodes, lang));
+                        localize(LEFT_BEHIND, lang, &[("at", &at), ("nodes", &nodes)])
                     }
                     None if !quorate::check::is_stuck(run, stuck) => {
-                        let late = crate::words::localize(
-                            crate::words::ONLY_LATE,
-                            lang,
-                            &[("at", &crate::words::format_time(stuck.at))],
-                        );
+                        let late = localize(ONLY_LATE, lang, &[("at", &format_time(stuck.at))]);
                         [stuck.property.name.get(lang), &late].join(lang.marks().colon)
                     }
                     None => faults::missed_deadline_aria_label(stuck.property.name.get(lang), stuck.at, lang),
@@ -176,7 +168,6 @@ fn render_failure_flags(host: &Host, lanes: &Lanes, lang: Lang) -> Html {
     html! {
         <svg class="pic-flags" width="100%" height="20">
             { for flags.into_iter().enumerate().map(|(place, FailureFlag { at, select_on_click, name })| {
-                let (key_host, click_host) = (host.clone(), host.clone());
                 let x = lanes.x(at);
                 let is_stuck = matches!(select_on_click, Selection::Stuck(_));
                 let shape = if is_stuck { draw::stop_sign_path(x) } else { draw::violation_flag_path(x) };
@@ -184,15 +175,15 @@ fn render_failure_flags(host: &Host, lanes: &Lanes, lang: Lang) -> Html {
                     host.pause_at(at);
                     host.perform(Playback::Select(select_on_click));
                 };
-                let onpointerdown = Callback::from(move |event: PointerEvent| {
+                let onpointerdown = host.callback(move |host, event: PointerEvent| {
                     event.stop_propagation();
-                    go(&click_host);
+                    go(host);
                 });
-                let onkeydown = Callback::from(move |event: KeyboardEvent| {
+                let onkeydown = host.callback(move |host, event: KeyboardEvent| {
                     if matches!(event.key().as_str(), "Enter" | " ") {
                         event.prevent_default();
                         event.stop_propagation();
-                        go(&key_host);
+                        go(host);
                     }
                 });
                 html! {

@@ -32,12 +32,10 @@ pub(crate) fn resolve_action_targets(
 pub(crate) fn describe_manual_action(host: &Host, action: &ManualAction, spec: &Spec, lang: Lang) -> String {
     let at = |at: Time| words::format_time(at);
     let by = |by: Span| words::format_span(by.0);
+    let message_name = |message: MessageSelector| host.apply_names(&names::message_id(spec, message, lang));
+    let timer_name = |timer: u8| spec.timers.get(usize::from(timer)).map_or("?", |word| word.label.get(lang));
     let touched = |text: Text, message: MessageSelector, name: &str, value: String| {
-        localize(
-            text,
-            lang,
-            &[("message", &host.apply_names(&names::message_id(spec, message, lang))), (name, &value)],
-        )
+        localize(text, lang, &[("message", &message_name(message)), (name, &value)])
     };
     match *action {
         ManualAction::Drop { message, at: when } => touched(words::HAND_DROP, message, "at", at(when)),
@@ -48,18 +46,14 @@ pub(crate) fn describe_manual_action(host: &Host, action: &ManualAction, spec: &
         ManualAction::Hold { message, at: from, until: Some(until) } => localize(
             words::HAND_HOLD_UNTIL,
             lang,
-            &[
-                ("message", &host.apply_names(&names::message_id(spec, message, lang))),
-                ("at", &at(from)),
-                ("until", &at(until)),
-            ],
+            &[("message", &message_name(message)), ("at", &at(from)), ("until", &at(until))],
         ),
         ManualAction::Delay { message, by: length } => touched(words::HAND_DELAY, message, "by", by(length)),
         ManualAction::Duplicate { message, by: length } => {
             touched(words::HAND_DUPLICATE, message, "by", by(length))
         }
         ManualAction::Timeout { node, timer, at: when } => {
-            let timer = spec.timers.get(usize::from(timer)).map_or("?", |word| word.label.get(lang));
+            let timer = timer_name(timer);
             localize(
                 words::HAND_TIMEOUT,
                 lang,
@@ -67,7 +61,7 @@ pub(crate) fn describe_manual_action(host: &Host, action: &ManualAction, spec: &
             )
         }
         ManualAction::PutOff { node, timer, by: length, at: when } => {
-            let timer = spec.timers.get(usize::from(timer)).map_or("?", |word| word.label.get(lang));
+            let timer = timer_name(timer);
             let values =
                 [("node", &*host.node_name(node)), ("timer", timer), ("by", &by(length)), ("at", &at(when))];
             localize(words::HAND_PUT_OFF, lang, &values)

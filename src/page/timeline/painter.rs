@@ -162,28 +162,24 @@ impl LanePainter {
             return None;
         }
         let at = lanes.time(x).min(run.end());
-        let mut out = format!("{:.1} ms", at.as_ms());
+        let mut parts = vec![format!("{:.1} ms", at.as_ms())];
         if let Some(node) = lanes.node(y) {
-            out.push_str(&format!(" · {}", host.node_name(node)));
-            if let Some(doing) = self.node_activity_at(node, at) {
-                let spec = run.spec();
-                match doing {
-                    LaneState::Role { role, epoch, .. } => {
-                        let word = spec.roles.get(usize::from(role)).map_or("", |word| word.name.get(lang));
-                        out.push_str(&format!(" · {}", host.apply_names(word)));
-                        if epoch > 0 {
-                            out.push_str(&format!(
-                                " · {}",
-                                host.apply_names(&names::epoch(spec, epoch, lang))
-                            ));
-                        }
+            parts.push(host.node_name(node));
+            match self.node_activity_at(node, at) {
+                Some(LaneState::Role { role, epoch, .. }) => {
+                    let spec = run.spec();
+                    let word = spec.roles.get(usize::from(role)).map_or("", |word| word.name.get(lang));
+                    parts.push(host.apply_names(word));
+                    if epoch > 0 {
+                        parts.push(host.apply_names(&names::epoch(spec, epoch, lang)));
                     }
-                    LaneState::Paused => out.push_str(&format!(" · {}", names::PAUSED.get(lang))),
-                    LaneState::Crashed => out.push_str(&format!(" · {}", names::CRASHED.get(lang))),
                 }
+                Some(LaneState::Paused) => parts.push(names::PAUSED.get(lang).to_owned()),
+                Some(LaneState::Crashed) => parts.push(names::CRASHED.get(lang).to_owned()),
+                None => {}
             }
         }
-        Some(out)
+        Some(parts.join(" · "))
     }
 
     fn node_activity_at(&self, node: NodeId, at: Time) -> Option<LaneState> {

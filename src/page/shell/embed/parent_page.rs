@@ -58,14 +58,18 @@ enum EmbedRequest {
     /// Start again and undo all changes.
     Restart {},
     /// Change colours or language.
-    SetAppearance {
-        theme: Option<String>,
-        lang: Option<String>,
-        ground: Option<String>,
-        accent: Option<String>,
-    },
+    SetAppearance(Appearance),
     /// Go to the next sentence of the story, or to the previous one.
     Step { by: i32 },
+}
+
+/// The arguments of a `look` request.
+#[derive(Debug)]
+struct Appearance {
+    theme: Option<String>,
+    lang: Option<String>,
+    ground: Option<String>,
+    accent: Option<String>,
 }
 
 impl EmbedRequest {
@@ -85,10 +89,8 @@ impl EmbedRequest {
             "look" => {
                 const APPEARANCE_FIELDS: [&str; 4] = ["theme", "lang", "ground", "accent"];
                 let [theme, lang, ground, accent] = APPEARANCE_FIELDS.map(text);
-                (
-                    Self::SetAppearance { theme: theme?, lang: lang?, ground: ground?, accent: accent? },
-                    &APPEARANCE_FIELDS,
-                )
+                let appearance = Appearance { theme: theme?, lang: lang?, ground: ground?, accent: accent? };
+                (Self::SetAppearance(appearance), &APPEARANCE_FIELDS)
             }
             "step" => (Self::Step { by: message["by"].as_i64()?.try_into().ok()? }, &["by"]),
             _ => return None,
@@ -297,21 +299,17 @@ fn open_scenario(page: &Page, scenario: &Value, at: Option<f64>) {
 }
 
 /// Applies colours and language from the surrounding page, and keeps them for later runs.
-fn set_appearance(
-    page: &Page,
-    theme: Option<&str>,
-    lang: Option<&str>,
-    ground: Option<&str>,
-    accent: Option<&str>,
-) -> Result<(Option<Theme>, Option<Lang>), String> {
-    let theme = theme.map(|name| {
+fn set_appearance(page: &Page, appearance: &Appearance) -> Result<(Option<Theme>, Option<Lang>), String> {
+    let Appearance { theme, lang, ground, accent } = appearance;
+    let theme = theme.as_deref().map(|name| {
         storage::parse_theme(name).ok_or_else(|| unknown_value_error("theme", "auto, light, dark", name))
     });
     let lang = lang
+        .as_deref()
         .map(|tag| Lang::of(tag).ok_or_else(|| unknown_value_error("lang", &Lang::CODES.join(", "), tag)));
     let (theme, lang) = (theme.transpose()?, lang.transpose()?);
-    set_background(ground.unwrap_or_default());
-    accent.into_iter().for_each(set_accent_colour);
+    set_background(ground.as_deref().unwrap_or_default());
+    accent.as_deref().into_iter().for_each(set_accent_colour);
     page.override_theme_and_lang(theme, lang);
     Ok((theme, lang))
 }
@@ -335,14 +333,8 @@ pub(super) fn EmbedErrorView(props: &EmbedErrorViewProps) -> Html {
                     open_scenario(&page, &scenario, at);
                     return Ok(None);
                 }
-                EmbedRequest::SetAppearance { theme, lang, ground, accent } => {
-                    set_appearance(
-                        &page,
-                        theme.as_deref(),
-                        lang.as_deref(),
-                        ground.as_deref(),
-                        accent.as_deref(),
-                    )?;
+                EmbedRequest::SetAppearance(appearance) => {
+                    set_appearance(&page, &appearance)?;
                     update.force_update();
                 }
                 EmbedRequest::Play {}
@@ -510,14 +502,8 @@ async fn handle_request(props: &EmbedBarProps, request: EmbedRequest) -> Result<
             return Ok(Some(fields));
         }
         EmbedRequest::Step { by } => return Err(format!("`by` must be 1 or -1, not {by}.")),
-        EmbedRequest::SetAppearance { theme, lang, ground, accent } => {
-            let (theme, lang) = set_appearance(
-                host.page(),
-                theme.as_deref(),
-                lang.as_deref(),
-                ground.as_deref(),
-                accent.as_deref(),
-            )?;
+        EmbedRequest::SetAppearance(appearance) => {
+            let (theme, lang) = set_appearance(host.page(), &appearance)?;
             host.on_theme_changed();
             theme.into_iter().for_each(|theme| props.on_theme.emit(theme));
             lang.into_iter().for_each(|lang| props.on_lang.emit(lang));
@@ -638,8 +624,7 @@ fn request_height(height: i32, usual: Option<i32>) {
 
 /// The height of an element, in px.
 fn element_height(selector: &str) -> i32 {
-    let found = dom::document().and_then(|document| document.query_selector(selector).ok().flatten());
-    found.map_or(0, |element| element.client_height())
+    dom::query_selector(selector).map_or(0, |element| element.client_height())
 }
 
 /// The maximum height in px requested for the column beside the diagram. A longer one scrolls, so that the run stays
