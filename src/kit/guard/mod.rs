@@ -98,9 +98,7 @@ fn install_panic_hook() {
                 previous_hook(panic);
             }
             if IN_GUARDED_CALL.get() {
-                let payload = panic.payload();
-                let message = payload.downcast_ref::<String>().map(String::as_str);
-                let message = message.or(payload.downcast_ref::<&str>().copied()).unwrap_or_default();
+                let message = panic.payload_as_str().unwrap_or_default();
                 let (path, line) = panic.location().map_or(("", 0), |place| (place.file(), place.line()));
                 // Directory paths differ between machines and should not appear in a shared link.
                 let file = path.rsplit(['/', '\\']).next().unwrap_or(path);
