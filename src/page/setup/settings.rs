@@ -82,7 +82,7 @@ pub(super) fn render_control(props: &SetupSectionProps, setting: &'static Settin
         (SettingKind::Choice { options, .. }, SettingValue::Choice(now)) => {
             let pick = Callback::from(move |place: usize| set(place as u64, None));
             let option = |place: usize| {
-                host.format_setting_value(setting, SettingValue::Choice(place as u8), lang).into()
+                props.host.format_setting_value(setting, SettingValue::Choice(place as u8), lang).into()
             };
             let names: Vec<AttrValue> = (0..options.len()).map(option).collect();
             let picker =
