@@ -161,11 +161,8 @@ impl QuorumCount {
 }
 
 /// Formats a count as "… has 2 of 3 votes and needs 2".
-pub(in crate::survive) fn votes_clause(
-    who: LocalizedText,
-    QuorumCount { available: have, total: all, required: need }: QuorumCount,
-) -> LocalizedText {
-    words!("{who} has {have} of {all} votes and needs {need}", who, have, all, need)
+pub(in crate::survive) fn votes_clause(who: LocalizedText, tally: QuorumCount) -> LocalizedText {
+    tally.fill_template(who, text!("{who} has {have} of {all} votes and needs {need}"))
 }
 
 /// The result of applying a system's availability rule to a failure. It contains no formatted text, because most

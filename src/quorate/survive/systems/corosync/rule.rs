@@ -193,11 +193,8 @@ impl CorosyncRule {
     }
 }
 
-fn describe_tie_break(
-    who: LocalizedText,
-    QuorumCount { available: have, total: all, .. }: QuorumCount,
-) -> LocalizedText {
-    words!("{who} has {have} of {all} votes and includes the tie-breaker node", who, have, all)
+fn describe_tie_break(who: LocalizedText, tally: QuorumCount) -> LocalizedText {
+    tally.fill_template(who, text!("{who} has {have} of {all} votes and includes the tie-breaker node"))
 }
 
 fn describe_votes_with_device(who: LocalizedText, tally: QuorumCount) -> LocalizedText {
@@ -211,15 +208,8 @@ fn describe_two_node_quorum(who: LocalizedText, _: QuorumCount) -> LocalizedText
     words!("{who} is quorate, because with two_node a side of one or two nodes needs only 1 vote", who)
 }
 
-fn describe_wait_for_all(
-    _: LocalizedText,
-    QuorumCount { available: have, total: all, .. }: QuorumCount,
-) -> LocalizedText {
-    words!(
-        "wait_for_all requires all {all} votes before the first quorum, but the cluster has seen only {have}",
-        have,
-        all
-    )
+fn describe_wait_for_all(who: LocalizedText, tally: QuorumCount) -> LocalizedText {
+    tally.fill_template(who, text!("wait_for_all requires all {all} votes before the first quorum, but the cluster has seen only {have}"))
 }
 
 impl AvailabilityRule for CorosyncRule {

@@ -169,14 +169,11 @@ pub(super) fn take_nodes(count: u32, nodes: NodeSet) -> Option<NodeSet> {
     (nodes.len() >= count as usize).then(|| nodes.iter().take(count as usize).collect())
 }
 
-pub(super) fn describe_unchanged_primary(
-    _: LocalizedText,
-    QuorumCount { available: have, total: all, required: need }: QuorumCount,
-) -> LocalizedText {
-    if need == 0 {
+pub(super) fn describe_unchanged_primary(who: LocalizedText, tally: QuorumCount) -> LocalizedText {
+    if tally.required == 0 {
         return words!("The primary does not change, and it can accept writes without replicas");
     }
-    words!("The primary stays. It reaches {have} of {all} replicas and needs {need}", have, all, need)
+    tally.fill_template(who, text!("The primary stays. It reaches {have} of {all} replicas and needs {need}"))
 }
 
 pub(super) fn describe_no_successor(_: LocalizedText, _: QuorumCount) -> LocalizedText {

@@ -149,11 +149,8 @@ pub(super) fn power_failure_note() -> LocalizedText {
     )
 }
 
-fn describe_isr_size(
-    _: LocalizedText,
-    QuorumCount { available: have, total: all, required: need }: QuorumCount,
-) -> LocalizedText {
-    words!("The ISR has {have} of {all} replicas, and a write needs {need}", have, all, need)
+fn describe_isr_size(who: LocalizedText, tally: QuorumCount) -> LocalizedText {
+    tally.fill_template(who, text!("The ISR has {have} of {all} replicas, and a write needs {need}"))
 }
 
 fn describe_new_leader(who: LocalizedText, tally: QuorumCount) -> LocalizedText {

@@ -112,28 +112,23 @@ fn reconfigurable_replicas(net: &NodeConnectivity, promoted: NodeId) -> NodeSet 
     net.reachable_replicas(promoted).and(reached)
 }
 
-fn describe_promotion(
-    _: LocalizedText,
-    QuorumCount { available: have, total: all, required: need }: QuorumCount,
-) -> LocalizedText {
-    if need == 0 {
+fn describe_promotion(who: LocalizedText, tally: QuorumCount) -> LocalizedText {
+    if tally.required == 0 {
         return words!("The sentinels promote a replica");
     }
-    words!("The new primary has {have} of {all} replicas and needs {need}", have, all, need)
+    tally.fill_template(who, text!("The new primary has {have} of {all} replicas and needs {need}"))
 }
 
 fn describe_unfenced_primary(_: LocalizedText, _: QuorumCount) -> LocalizedText {
     words!("The sentinels promote a replica, but the old primary still accepts writes")
 }
 
-fn describe_too_few_sentinels(
-    _: LocalizedText,
-    QuorumCount { available: have, total: all, required: need }: QuorumCount,
-) -> LocalizedText {
-    if need > all {
-        return words!("A failover needs {need} sentinels, but the cluster has only {all}", need, all);
+fn describe_too_few_sentinels(who: LocalizedText, tally: QuorumCount) -> LocalizedText {
+    if tally.required > tally.total {
+        return tally
+            .fill_template(who, text!("A failover needs {need} sentinels, but the cluster has only {all}"));
     }
-    words!("A failover needs {need} of {all} sentinels, but can get only {have}", have, all, need)
+    tally.fill_template(who, text!("A failover needs {need} of {all} sentinels, but can get only {have}"))
 }
 
 impl FailoverPolicy for RedisFailover {
