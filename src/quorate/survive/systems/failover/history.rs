@@ -80,7 +80,11 @@ impl FailoverRule {
             .fold(NodeSet::EMPTY, NodeSet::or)
     }
 
-    pub(crate) fn connectivity_after(&self, damage: &FailureState) -> NodeConnectivity {
+    pub(crate) fn connectivity_after(&self, steps: &[FailureStep]) -> NodeConnectivity {
+        self.connectivity_in(&FailureState::from_steps(steps))
+    }
+
+    pub(super) fn connectivity_in(&self, damage: &FailureState) -> NodeConnectivity {
         let running = nodes_where(&self.nodes, |node| {
             node.started && damage.failed_sites >> node.site_index() & 1 == 0
         });
@@ -176,20 +180,16 @@ impl FailoverRule {
         let common = known.iter().zip(steps).take_while(|(known, step)| known == step).count();
         known.truncate(common);
         history.resize_with(common + 1, || {
-            let net = self.connectivity_after(&FailureState::default());
+            let net = self.connectivity_after(&[]);
             let start =
                 FailoverState::new(self.initial_primary, net.reachable_replicas(self.initial_primary));
             self.possible_transitions(net, &[start], None)
         });
         for (index, step) in steps.iter().enumerate().skip(common) {
             let damage = FailureState::from_steps(&steps[..=index]);
-            let links = step.clean.then(|| self.connectivity_after(&damage.links_only()));
+            let links = step.clean.then(|| self.connectivity_in(&damage.links_only()));
             let states: Vec<FailoverState> = history[index].iter().map(|own| own.after).collect();
-            history.push(self.possible_transitions(
-                self.connectivity_after(&damage),
-                &states,
-                links.as_ref(),
-            ));
+            history.push(self.possible_transitions(self.connectivity_in(&damage), &states, links.as_ref()));
             known.push(step.clone());
         }
         self.cached_transitions.replace((known, history));

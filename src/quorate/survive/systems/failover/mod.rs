@@ -124,6 +124,16 @@ impl FailoverState {
         key(self) == key(other)
     }
 
+    /// Returns the nodes that reach the primary. In a split brain, the `old` primary still serves its own side.
+    pub(crate) fn served_nodes(&self, net: &NodeConnectivity, old: NodeId) -> NodeSet {
+        let served = net.reachable_from(self.primary);
+        if self.verdict == AvailabilityVerdict::SplitBrain {
+            served.or(net.reachable_from(old))
+        } else {
+            served
+        }
+    }
+
     pub(crate) const fn with_verdict(
         &self,
         verdict: AvailabilityVerdict,

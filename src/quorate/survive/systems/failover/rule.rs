@@ -28,7 +28,7 @@ impl FailoverRule {
     pub(crate) fn describe_side_effects(&self, steps: &[FailureStep]) -> LocalizedText {
         let damage = FailureState::from_steps(steps);
         let (net, named) =
-            (self.connectivity_after(&damage), [&damage.failed_nodes[..], &damage.isolated_nodes].concat());
+            (self.connectivity_in(&damage), [&damage.failed_nodes[..], &damage.isolated_nodes].concat());
         let others: NodeSet =
             self.nodes_failing_with(&named).iter().filter(|id| !named.contains(&id.index())).collect();
         let shared = (!others.is_empty()).then(|| {
@@ -58,21 +58,16 @@ impl AvailabilityRule for FailoverRule {
             (after.verdict, after.explanation) =
                 (AvailabilityVerdict::Undetermined, describe_ambiguous_outcome);
         }
-        let FailoverState { primary, verdict, tally, explanation, .. } = after;
-        let (mut available_sites, net) = (0, self.connectivity_after(&FailureState::from_steps(steps)));
-        let old = if verdict == AvailabilityVerdict::SplitBrain {
-            net.reachable_from(before.primary)
-        } else {
-            NodeSet::EMPTY
-        };
-        for node in net.reachable_from(primary).or(old).iter().filter(|_| verdict.accepts_writes()) {
+        let FailoverState { verdict, tally, explanation, .. } = after;
+        let (mut available_sites, net) = (0, self.connectivity_after(steps));
+        for node in after.served_nodes(&net, before.primary).iter().filter(|_| verdict.accepts_writes()) {
             available_sites |= 1 << self.nodes[node.index()].site_index();
         }
         RuleEvaluation { verdict, tally, explanation, available_sites, viewpoint_site: None }
     }
 
     fn explanation_prefix(&self, _: &Cluster, steps: &[FailureStep]) -> LocalizedText {
-        let net = self.connectivity_after(&FailureState::from_steps(steps));
+        let net = self.connectivity_after(steps);
         let mut writing =
             self.last_step_transitions(steps).into_iter().filter(|own| own.after.verdict.accepts_writes());
         let impairment = writing.find_map(|own| self.failover_policy.impairment(&net, &own.after));
@@ -96,10 +91,8 @@ impl AvailabilityRule for FailoverRule {
 
     fn describe_loss_window(&self, steps: &[FailureStep]) -> Option<LocalizedText> {
         let Transition { before, after } = self.transition_with_lost_write(steps)?;
-        self.failover_policy.window(
-            self.connectivity_after(&FailureState::from_steps(steps)).running.contains(before.primary),
-            after.verdict,
-        )
+        self.failover_policy
+            .window(self.connectivity_after(steps).running.contains(before.primary), after.verdict)
     }
 
     fn durability_fix(&self) -> Option<DurabilityFix> {
@@ -115,11 +108,11 @@ impl AvailabilityRule for FailoverRule {
     }
 
     fn has_surviving_copy(&self, _: &Cluster, steps: &[FailureStep]) -> bool {
-        !self.connectivity_after(&FailureState::from_steps(steps)).running.and(self.servers).is_empty()
+        !self.connectivity_after(steps).running.and(self.servers).is_empty()
     }
 
     fn keeps_primary(&self, steps: &[FailureStep]) -> bool {
-        let net = self.connectivity_after(&FailureState::from_steps(steps));
+        let net = self.connectivity_after(steps);
         let is_kept = |primary| {
             net.running.contains(primary)
                 && net.running.and(net.servers).minus(net.reachable_from(primary)).is_empty()

@@ -5,7 +5,6 @@ use super::FailoverRule;
 use crate::model::{DEFAULT_PRIORITY, NodeId, SettingKind, SettingValue, Span, Time};
 use crate::scenario::{LocalizedText, Scenario};
 use crate::sim::ClientPlan;
-use crate::survive::model::failure_state::FailureState;
 use crate::survive::model::{Cluster, FailureStep};
 use crate::survive::simulation::{
     FAILURE_STEP_INTERVAL, MergedController, NodeMapping, default_scenario, has_network_failure,
@@ -32,15 +31,15 @@ pub(in crate::survive) fn merge_arbiters(
     cluster: &Cluster,
     steps: &[FailureStep],
     rule: &FailoverRule,
-    forwards: bool,
 ) {
     if cast.arbiters(cluster).len() < 2 {
         return;
     }
     cast.nodes.retain(|node| !cluster.nodes[*node].arbiter);
     let cut_off = (0..=steps.len()).map_while(|count| {
-        let net = rule.connectivity_after(&FailureState::from_steps(&steps[..count]));
-        let unregistered = net.running.minus(net.possible_registered_servers(forwards)[0]);
+        let net = rule.connectivity_after(&steps[..count]);
+        let unregistered =
+            net.running.minus(net.possible_registered_servers(rule.failover_policy.forwards())[0]);
         let has_quorum = net.arbiters.iter().any(|arbiter| net.arbiter_votes(arbiter).is_met());
         has_quorum.then(|| cast.ids_where(&|node| unregistered.contains(NodeId::at(node))))
     });

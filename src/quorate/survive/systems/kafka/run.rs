@@ -6,7 +6,6 @@ use crate::model::SettingValue::{Number, Switch};
 use crate::model::{NodeId, Time};
 use crate::scenario::{LocalizedText, Scenario, words};
 use crate::sim::{Fault, FaultKind};
-use crate::survive::model::failure_state::FailureState;
 use crate::survive::model::{Cluster, FailureStep};
 use crate::survive::simulation::NodeMapping;
 use crate::survive::systems::failover::run::{choice_setting, millis_setting};
@@ -25,7 +24,7 @@ pub(super) fn build_scenario(
     let (rule, mut state) = (FailoverRule::new(cluster, KafkaPartition::new)?, kafka.initial_state());
     let mut primaries = vec![state.primary.index()];
     for count in 1..=steps.len() {
-        let mut net = rule.connectivity_after(&FailureState::from_steps(&steps[..count]));
+        let mut net = rule.connectivity_after(&steps[..count]);
         net.registered_servers = net.possible_registered_servers(kafka.forwards())[0];
         state = kafka.settle(&net, &state);
         primaries.push(state.primary.index());
@@ -72,7 +71,7 @@ pub(super) fn select_simulated_nodes(
         }
     }
     if let Ok(rule) = FailoverRule::new(cluster, KafkaPartition::new) {
-        run::merge_arbiters(&mut cast, cluster, steps, &rule, false);
+        run::merge_arbiters(&mut cast, cluster, steps, &rule);
     }
     cast
 }

@@ -7,7 +7,6 @@ use super::rule::{KafkaPartition, data_loss_remedy, power_failure_note};
 use crate::model::{NodeId, NodeSet};
 use crate::scenario::{InputError, LocalizedText, words};
 use crate::survive::model::durability::DurabilityFix;
-use crate::survive::model::failure_state::FailureState;
 use crate::survive::model::finding::{AvailabilityVerdict, QuorumCount, RuleEvaluation};
 use crate::survive::model::rule::AvailabilityRule;
 use crate::survive::model::{Cluster, FailedComponent, FailureStep, Member, phrases};
@@ -119,7 +118,7 @@ impl MultiPartitionRule {
 
     /// Returns the possible network states after these failure steps. The states differ in which controller is active.
     fn possible_networks(&self, steps: &[FailureStep]) -> Vec<NodeConnectivity> {
-        let net = self.base_rule.connectivity_after(&FailureState::from_steps(steps));
+        let net = self.base_rule.connectivity_after(steps);
         net.possible_registered_servers(false)
             .into_iter()
             .map(|registered_servers| NodeConnectivity {
@@ -164,12 +163,7 @@ impl MultiPartitionRule {
                 impact.keeps_leaders &= state.verdict.accepts_writes()
                     || state.verdict != AvailabilityVerdict::Unavailable
                         && running.minus(net.reachable_from(*old)).is_empty();
-                let stale = if state.verdict == AvailabilityVerdict::SplitBrain {
-                    net.reachable_from(*old)
-                } else {
-                    NodeSet::EMPTY
-                };
-                served = served.and(net.reachable_from(state.primary).or(stale));
+                served = served.and(state.served_nodes(net, *old));
             }
             let mut worst = outcomes.iter().min_by_key(|(_, state)| state.verdict).unwrap_or(&outcomes[0]).1;
             if !worst.verdict.accepts_writes()
@@ -256,7 +250,7 @@ impl AvailabilityRule for MultiPartitionRule {
 
     /// Crashes stop writes if a partition has too few replicas left, or needs a controller quorum that has been lost.
     fn worst_failure_orders(&self) -> Vec<Vec<usize>> {
-        let net = self.base_rule.connectivity_after(&FailureState::default());
+        let net = self.base_rule.connectivity_after(&[]);
         let replicas = self.partitions.iter().map(|own| {
             let usable = if own.allows_unclean_election && own.required_isr_size() == 1 {
                 own.replicas.and(net.running)

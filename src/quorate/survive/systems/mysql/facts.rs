@@ -5,7 +5,6 @@ use super::{SEMI_SYNC_ENABLED, SEMI_SYNC_PREFIX, TIMEOUT, WAIT_FOR_REPLICA_COUNT
 use crate::model::NodeId;
 use crate::scenario::{LocalizedText, words};
 use crate::survive::model::facts::{AffectedResults, AssumptionKind};
-use crate::survive::model::failure_state::FailureState;
 use crate::survive::model::rule::AvailabilityRule;
 use crate::survive::model::{Cluster, FailureStep, Member, phrases};
 use crate::survive::systems::failover::{self, FailoverRule};
@@ -148,10 +147,7 @@ fn may_block_after_promotion(cluster: &Cluster, steps: &[FailureStep]) -> bool {
     else {
         return true;
     };
-    let (net, new) = (
-        rule.connectivity_after(&FailureState::from_steps(steps)),
-        NodeId::at(rule.primary_by_step(steps)[steps.len()]),
-    );
+    let (net, new) = (rule.connectivity_after(steps), NodeId::at(rule.primary_by_step(steps)[steps.len()]));
     // The promoted server may itself be one of the semi-synchronous replicas.
     let semi_sync = net.reachable_from(new).iter().filter(|id| !cluster.nodes[id.index()].nosync).count();
     rule.has_failed_over(steps) && semi_sync <= mysql.required_acks as usize

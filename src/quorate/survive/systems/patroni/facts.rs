@@ -5,7 +5,6 @@ use super::standbys::StandbyNames;
 use crate::model::{NodeId, NodeSet};
 use crate::scenario::words;
 use crate::survive::model::facts::{AffectedResults, AssumptionKind};
-use crate::survive::model::failure_state::FailureState;
 use crate::survive::model::{Cluster, FailureStep, Member, phrases};
 use crate::survive::systems::failover::{CONTROLLER_SITES, FailoverRule, nodes_where};
 use serde_json::Value;
@@ -157,8 +156,7 @@ fn may_lose_store(cluster: &Cluster, steps: &[FailureStep]) -> bool {
     else {
         return true;
     };
-    let (net, hosts) =
-        (machines.connectivity_after(&FailureState::from_steps(steps)), hosts_without_store(cluster));
+    let (net, hosts) = (machines.connectivity_after(steps), hosts_without_store(cluster));
     let reach = net.reachable_from(NodeId::at(rule.primary_by_step(steps)[steps.len()]));
     let lost = hosts.iter().filter(|node| !reach.contains(NodeId::at(**node))).count();
     let lost = lost.min(reach.and(store_members_without_host(cluster)).len());

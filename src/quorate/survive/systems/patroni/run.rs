@@ -12,7 +12,7 @@ use crate::sim::{Fault, FaultKind};
 use crate::survive::model::{Cluster, FailureStep, Member};
 use crate::survive::simulation::{NodeMapping, integer_priorities};
 use crate::survive::systems::failover::run::{choice_setting, millis_setting};
-use crate::survive::systems::failover::{FailoverPolicy, FailoverRule, run};
+use crate::survive::systems::failover::{FailoverRule, run};
 
 /// How long the other standbys stay disconnected at start-up, so that the primary chooses the intended synchronous
 /// standby.
@@ -69,7 +69,7 @@ pub(super) fn select_simulated_nodes(
     else {
         return cast;
     };
-    run::merge_arbiters(&mut cast, cluster, steps, &rule, patroni.forwards());
+    run::merge_arbiters(&mut cast, cluster, steps, &rule);
     let primary = cast.simulated_ids(&[rule.initial_primary.index()]);
     let standbys = |test: &dyn Fn(&Member) -> bool| {
         cast.ids_where(&|node| {

@@ -85,24 +85,13 @@ impl RedisFailover {
             .collect()
     }
 
-    fn replica_tally(&self, net: &NodeConnectivity, primary: NodeId) -> QuorumCount {
-        net.replica_tally(
-            net.reachable_replicas(primary),
-            self.min_replicas_to_write.max(self.wait_replica_count),
-        )
-    }
-
-    /// Counts the replicas of a newly promoted primary. A replica follows it only if a sentinel can reconfigure
-    /// that replica.
-    fn replica_tally_after_promotion(&self, net: &NodeConnectivity, promoted: NodeId) -> QuorumCount {
-        net.replica_tally(
-            reconfigurable_replicas(net, promoted),
-            self.min_replicas_to_write.max(self.wait_replica_count),
-        )
+    fn replica_tally(&self, net: &NodeConnectivity, replicas: NodeSet) -> QuorumCount {
+        net.replica_tally(replicas, self.min_replicas_to_write.max(self.wait_replica_count))
     }
 }
 
-/// Returns the other servers that both the promoted replica and at least one sentinel can reach.
+/// Returns the other servers that both the promoted replica and at least one sentinel can reach. A replica follows
+/// a new primary only if a sentinel can reconfigure it.
 fn reconfigurable_replicas(net: &NodeConnectivity, promoted: NodeId) -> NodeSet {
     let reached = net
         .arbiters
@@ -134,9 +123,10 @@ fn describe_too_few_sentinels(who: LocalizedText, tally: QuorumCount) -> Localiz
 impl FailoverPolicy for RedisFailover {
     fn settle(&self, net: &NodeConnectivity, before: &FailoverState) -> FailoverState {
         let (old, successors) = (before.primary, self.possible_successors(net, before.primary));
+        let old_copies = self.replica_tally(net, net.reachable_replicas(old));
         let Some(new) = net.choose_new_primary(successors) else {
             if net.running.contains(old) {
-                let state = before.keep_primary(self.replica_tally(net, old), describe_unchanged_primary);
+                let state = before.keep_primary(old_copies, describe_unchanged_primary);
                 return FailoverState { in_sync_replicas: net.reachable_replicas(old), ..state };
             }
             let most = net.arbiters.iter().map(|own| net.reachable_from(own).and(net.arbiters).len()).max();
@@ -148,8 +138,9 @@ impl FailoverPolicy for RedisFailover {
             );
         };
         let (copies, challengers) =
-            (self.replica_tally_after_promotion(net, new), self.failover_initiators(net, old));
-        let is_alike = |other| self.replica_tally_after_promotion(net, other).is_met() == copies.is_met();
+            (self.replica_tally(net, reconfigurable_replicas(net, new)), self.failover_initiators(net, old));
+        let is_alike =
+            |other| self.replica_tally(net, reconfigurable_replicas(net, other)).is_met() == copies.is_met();
         let is_stable = |new| {
             self.possible_successors(net, new).is_empty()
                 && net.reachable_from(new).and(net.reachable_from(old)).is_empty()
@@ -166,7 +157,7 @@ impl FailoverPolicy for RedisFailover {
         if has_spoiler || !successors.iter().all(|other| is_alike(other) && is_stable(other)) {
             (state.verdict, state.explanation) =
                 (AvailabilityVerdict::Undetermined, describe_undetermined_primary);
-        } else if net.running.contains(old) && self.replica_tally(net, old).is_met() {
+        } else if net.running.contains(old) && old_copies.is_met() {
             state.verdict = if copies.is_met() {
                 AvailabilityVerdict::SplitBrain
             } else {
