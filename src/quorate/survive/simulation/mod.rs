@@ -140,8 +140,8 @@ pub(super) fn scenario_with_quorum_rule(protocol: &str, rule: &Rule) -> Result<S
     Ok(Scenario { weights: rule.weights().to_vec(), thresholds, ..run })
 }
 
-pub(super) fn majority_scenario(protocol: &str, stakes: &[Stake]) -> Result<Scenario, LocalizedText> {
-    scenario_with_quorum_rule(protocol, &majority_rule(stakes)?)
+pub(super) fn majority_scenario(protocol: &str, cluster: &Cluster) -> Result<Scenario, LocalizedText> {
+    scenario_with_quorum_rule(protocol, &majority_rule(&effective_stakes(cluster))?)
 }
 
 /// Returns the nodes' election priorities, or their ranks if any priority is fractional.

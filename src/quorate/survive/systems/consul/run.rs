@@ -2,7 +2,7 @@
 
 use crate::scenario::{LocalizedText, Scenario, words};
 use crate::survive::model::{Cluster, FailureStep};
-use crate::survive::simulation::{NodeMapping, effective_stakes, majority_scenario};
+use crate::survive::simulation::{NodeMapping, majority_scenario};
 
 pub(super) fn build_scenario(
     cluster: &Cluster,
@@ -15,7 +15,7 @@ pub(super) fn build_scenario(
             "No simulation shows this row, because the model has no autopilot to remove dead servers."
         ));
     }
-    majority_scenario("raft", &effective_stakes(cluster))
+    majority_scenario("raft", cluster)
 }
 
 /// Returns whether the outcome after any of the steps would differ if the failures so far had been simultaneous.

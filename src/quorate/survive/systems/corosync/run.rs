@@ -23,11 +23,11 @@ pub(super) fn build_scenario(
         .ok()
         .filter(|settings| matches_dynamic_voting(cluster, settings))
     {
-        let mut run = majority_scenario("dynamic-voting", &effective_stakes(cluster))?;
+        let mut run = majority_scenario("dynamic-voting", cluster)?;
         run.settings.set("tie-breaker", SettingValue::Switch(settings.tie_breakers.is_some()));
         return Ok(run);
     }
-    let run = equivalent_raft_scenario(cluster, &effective_stakes(cluster))?;
+    let run = equivalent_raft_scenario(cluster)?;
     if !fixed_votes_match_outcome(cluster, &run, steps) {
         return Err(words!(
             "No simulation shows this row, because corosync adjusts its quorum after a failure and the model does not."
@@ -64,10 +64,10 @@ fn fixed_votes_match_outcome(cluster: &Cluster, run: &Scenario, steps: &[Failure
 /// Builds a Raft scenario whose votes are equivalent to corosync's options, using a different threshold or an extra
 /// half vote for a tie-breaker. The quorum device counts in every phase, so it is modelled as a voter that never
 /// leads rather than as an arbiter.
-fn equivalent_raft_scenario(cluster: &Cluster, stakes: &[Stake]) -> Result<Scenario, LocalizedText> {
-    let count = stakes.len();
+fn equivalent_raft_scenario(cluster: &Cluster) -> Result<Scenario, LocalizedText> {
+    let (stakes, count) = (effective_stakes(cluster), cluster.nodes.len());
     let mut run = if cluster.options.is_empty() && cluster.nodes.iter().all(|node| !node.arbiter) {
-        majority_scenario("raft", stakes)?
+        majority_scenario("raft", cluster)?
     } else if count > TRIED_MAX {
         return Err(words!(
             "This cluster cannot be simulated, because simulations with corosync's options are limited to {TRIED_MAX} nodes.",
@@ -94,7 +94,7 @@ fn equivalent_raft_scenario(cluster: &Cluster, stakes: &[Stake]) -> Result<Scena
             let stake = |(node, own): (usize, &Stake)| *own + *own + Stake::new((node == favoured).into());
             stakes.iter().enumerate().map(stake).collect()
         };
-        let found = std::iter::once(stakes.to_vec()).chain((0..count).map(favouring)).find_map(separated);
+        let found = std::iter::once(stakes.clone()).chain((0..count).map(favouring)).find_map(separated);
         scenario_with_quorum_rule("raft", &found.ok_or_else(no_equivalent_weights_error)?)?
     };
     run.priorities =

@@ -3,7 +3,7 @@
 use crate::scenario::{LocalizedText, Scenario, words};
 use crate::survive::model::finding::AvailabilityVerdict;
 use crate::survive::model::{Cluster, FailureStep};
-use crate::survive::simulation::{NodeMapping, effective_stakes, has_network_failure, majority_scenario};
+use crate::survive::simulation::{NodeMapping, has_network_failure, majority_scenario};
 
 pub(super) fn build_scenario(
     cluster: &Cluster,
@@ -11,10 +11,7 @@ pub(super) fn build_scenario(
     _: &[FailureStep],
     _: &[usize],
 ) -> Result<Scenario, LocalizedText> {
-    Ok(Scenario {
-        arbiters: cast.arbiters(cluster),
-        ..majority_scenario("dynamic-voting", &effective_stakes(cluster))?
-    })
+    Ok(Scenario { arbiters: cast.arbiters(cluster), ..majority_scenario("dynamic-voting", cluster)? })
 }
 
 /// Returns a warning if the cluster stays whole only because Galera relays messages around a failed link, which the

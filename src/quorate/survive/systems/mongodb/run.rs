@@ -3,9 +3,7 @@
 use super::rule::has_write_concern_one;
 use crate::scenario::{LocalizedText, Scenario, words};
 use crate::survive::model::{Answer, Cluster, FailureStep};
-use crate::survive::simulation::{
-    NodeMapping, effective_stakes, has_network_failure, integer_priorities, majority_scenario,
-};
+use crate::survive::simulation::{NodeMapping, has_network_failure, integer_priorities, majority_scenario};
 
 pub(super) fn build_scenario(
     cluster: &Cluster,
@@ -14,11 +12,8 @@ pub(super) fn build_scenario(
     holders: &[usize],
 ) -> Result<Scenario, LocalizedText> {
     let arbiters = cast.arbiters(cluster);
-    let mut run = Scenario {
-        arbiters,
-        priorities: integer_priorities(cluster),
-        ..majority_scenario("raft", &effective_stakes(cluster))?
-    };
+    let mut run =
+        Scenario { arbiters, priorities: integer_priorities(cluster), ..majority_scenario("raft", cluster)? };
     // Without arbiters, a simulated leader stays as long as it can commit, whereas a real primary steps down when
     // it loses its majority.
     let keeps_majority = !has_network_failure(steps) && cluster.assumed_outcome(steps).writes == Answer::Yes;

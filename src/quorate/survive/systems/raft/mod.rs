@@ -18,7 +18,7 @@ use crate::survive::model::rule::{
     AvailabilityRule, describe_no_started_voter, evaluate_leader_quorum, forced_recovery_label,
 };
 use crate::survive::model::{Cluster, FailedComponent, FailureStep, System};
-use crate::survive::simulation::{SimulationModel, effective_stakes, majority_scenario};
+use crate::survive::simulation::{SimulationModel, majority_scenario};
 
 /// The behaviour and texts that differ between the Raft-based systems.
 pub(super) struct RaftVariant {
@@ -43,7 +43,7 @@ impl RaftVariant {
 }
 
 pub(super) const SIMULATION_MODEL: SimulationModel =
-    SimulationModel::new(|cluster, _, _, _| majority_scenario("raft", &effective_stakes(cluster)));
+    SimulationModel::new(|cluster, _, _, _| majority_scenario("raft", cluster));
 
 struct RaftRule {
     variant: RaftVariant,
