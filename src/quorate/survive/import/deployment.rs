@@ -77,8 +77,8 @@ pub(super) fn deployment_file_error(text: &str) -> Option<InputError> {
         if commands.is_empty() {
             return words!("a cluster file with `system` set to `{id}` (for {name})", id, name);
         }
-        let quoted = commands.iter().map(|command| phrases::untranslated(&format!("`{command}`"))).collect();
-        words!("the output of {commands} (for {name})", commands = phrases::join_with_and(quoted), name)
+        let quoted = commands.iter().map(|command| format!("`{command}`"));
+        words!("the output of {commands} (for {name})", commands = phrases::join_names(quoted), name)
     });
     let expected = advice.reduce(|first, second| words!("{first}, or {second}", first, second));
     let mut found = words!("{kind}, which does not show the state of the running cluster", kind);

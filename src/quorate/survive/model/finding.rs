@@ -245,7 +245,7 @@ impl RuleEvaluation {
         let mut losses = steps.iter().flat_map(|step| &step.losses);
         let is_cut = losses.any(|loss| matches!(loss, FailedComponent::Link(..)));
         let sites = iter_sites(self.available_sites).filter_map(|site| cluster.sites.get(site));
-        let sites = phrases::join_with_and(sites.map(|site| phrases::untranslated(site)).collect());
+        let sites = phrases::join_names(sites);
         let who = match self.viewpoint_site.filter(|place| *place != NO_SITE).map(|site| &cluster.sites[site])
         {
             Some(site) if cluster.system.elects_leader() => words!("A leader in {site}", site),

@@ -205,9 +205,7 @@ impl Cluster {
 
     /// Formats the names of these nodes as "a, b and c".
     pub(in crate::survive) fn format_node_list(&self, nodes: &[usize]) -> LocalizedText {
-        phrases::join_with_and(
-            nodes.iter().map(|node| phrases::untranslated(&self.nodes[*node].name)).collect(),
-        )
+        phrases::join_names(nodes.iter().map(|node| &self.nodes[*node].name))
     }
 
     /// The name of a node's site; empty if it has none.

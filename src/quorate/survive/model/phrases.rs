@@ -33,6 +33,11 @@ pub(in crate::survive) fn join_with_and(names: Vec<LocalizedText>) -> LocalizedT
     }
 }
 
+/// Like [`join_with_and`], for names that are the same in every language.
+pub(in crate::survive) fn join_names(names: impl Iterator<Item = impl AsRef<str>>) -> LocalizedText {
+    join_with_and(names.map(|name| untranslated(name.as_ref())).collect())
+}
+
 /// Formats names as "a, b or c".
 pub(in crate::survive) fn join_with_or(names: Vec<LocalizedText>) -> LocalizedText {
     let is_long = names.len() > NAMES_MAX;

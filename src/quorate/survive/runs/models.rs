@@ -48,11 +48,10 @@ pub(super) fn append_caveats(
     let caveat = (cluster.system.descriptor().simulation_model.caveat)(cluster, run, steps);
     let matters = || steps.is_empty() || cluster.after(steps).writes == Answer::No;
     let merged = mapping.controller.as_ref().filter(|_| matters()).map(|_| {
-        let members =
-            cluster.nodes.iter().filter(|node| node.arbiter).map(|node| phrases::untranslated(&node.name));
+        let members = cluster.nodes.iter().filter(|node| node.arbiter).map(|node| &node.name);
         words!(
             "One simulated node represents {members}, and it is down if they lose their quorum.",
-            members = phrases::join_with_and(members.collect())
+            members = phrases::join_names(members)
         )
     });
     let gaps = format_unmodelled_settings(mapping)
@@ -70,9 +69,7 @@ pub(super) fn append_caveats(
 fn format_unmodelled_settings(
     NodeMapping { unmodelled_settings: gaps, .. }: &NodeMapping,
 ) -> Option<LocalizedText> {
-    (!gaps.is_empty()).then(|| {
-        phrases::join_with_and(gaps.iter().map(|gap| phrases::untranslated(&format!("`{gap}`"))).collect())
-    })
+    (!gaps.is_empty()).then(|| phrases::join_names(gaps.iter().map(|gap| format!("`{gap}`"))))
 }
 
 /// Finds a seed with which connected nodes do not elect themselves at the same time. This can happen in the

@@ -85,11 +85,7 @@ impl AvailabilityRule for CometBftRule {
         let QuorumCount { total, required, .. } = self.tally(0);
         // Any two quorums share at least this much voting power, all of which must double-sign to cause a fork.
         let fork = 2 * required - total;
-        let names = |nodes: Vec<usize>| {
-            phrases::join_with_and(
-                nodes.iter().map(|node| phrases::untranslated(&cluster.nodes[*node].name)).collect(),
-            )
-        };
+        let names = |nodes: Vec<usize>| cluster.format_node_list(&nodes);
         let example = find_forking_validators(&self.voting_powers, required).map(names);
         let example = example.map(|who| words!("For example, this set can cause it: {who}.", who));
         let halting = self.voting_powers.surviving(&FailureState::default()).total().checked_sub(required).map(|spare| {

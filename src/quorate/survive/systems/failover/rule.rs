@@ -18,9 +18,7 @@ fn describe_ambiguous_outcome(_: LocalizedText, _: QuorumCount) -> LocalizedText
 
 impl FailoverRule {
     fn format_node_names(&self, nodes: NodeSet) -> LocalizedText {
-        phrases::join_with_and(
-            nodes.iter().map(|id| phrases::untranslated(&self.nodes[id.index()].name)).collect(),
-        )
+        phrases::join_names(nodes.iter().map(|id| &self.nodes[id.index()].name))
     }
 
     /// Describes how the failures affect nodes on shared machines and the arbiters' quorum, and what a lossless
