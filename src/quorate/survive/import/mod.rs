@@ -215,8 +215,7 @@ pub fn is_cluster(text: &str) -> bool {
 }
 
 fn sanitized_prefix(text: &str) -> std::borrow::Cow<'_, str> {
-    let end = (0..=text.len().min(DETECTION_BYTES_MAX)).rfind(|&end| text.is_char_boundary(end));
-    source::sanitize(&text[..end.unwrap_or(0)])
+    source::sanitize(&text[..text.floor_char_boundary(DETECTION_BYTES_MAX)])
 }
 
 fn detect_partial_format(text: &str) -> Option<&'static InputFormat> {

@@ -52,7 +52,8 @@ impl Cluster {
         fields.get("version").as_ref().map(check_version).transpose()?;
         let mut cluster = Self::new(parse_system(&fields.required("system"))?, Vec::new());
         cluster.title = fields.get("title").map_or(Ok(""), |place| place.read_string(TITLE_MAX))?.to_owned();
-        for site in fields.get("sites").map_or(Ok(Vec::new()), |sites| sites.read_list(0, SITES_MAX))? {
+        let list = |name, most| fields.get(name).map_or(Ok(Vec::new()), |place| place.read_list(0, most));
+        for site in list("sites", SITES_MAX)? {
             cluster.sites.push(site.read_string(NAME_MAX)?.to_owned());
         }
         for node in fields.required("nodes").read_list(1, cluster.system.nodes_max())? {
@@ -61,20 +62,16 @@ impl Cluster {
             cluster.nodes.push(node);
         }
         let links = SITES_MAX * (SITES_MAX + 1) / 2;
-        for item in fields.get("latencies").map_or(Ok(Vec::new()), |list| list.read_list(0, links))? {
+        for item in list("latencies", links)? {
             cluster.latencies.push(parse_latency(&item, &cluster.sites)?);
         }
         if let Some(place) = fields.get("options") {
             cluster.options = parse_options(&place, cluster.system)?;
         }
-        for id in
-            fields.get("assumptions").map_or(Ok(Vec::new()), |list| list.read_list(0, ASSUMPTIONS_MAX))?
-        {
+        for id in list("assumptions", ASSUMPTIONS_MAX)? {
             cluster.assumptions.push(id.read_string(2 * NAME_MAX)?.to_owned());
         }
-        for item in
-            fields.get("partitions").map_or(Ok(Vec::new()), |list| list.read_list(0, PARTITIONS_MAX))?
-        {
+        for item in list("partitions", PARTITIONS_MAX)? {
             cluster.partitions.push(TopicPartition::from_json(&item, cluster.system)?);
         }
         cluster.inherit_sites_from_hosts();

@@ -36,8 +36,7 @@ pub(in crate::survive::systems) type MemberWithUrls = (Member, Vec<String>);
 
 /// Returns whether the text contains a row of a member list.
 pub(super) fn is_member_list(text: &str) -> bool {
-    let is_member =
-        |line: &str| line.contains("://") && parse_v3_row(line).or_else(|| parse_v2_row(line)).is_some();
+    let is_member = |line: &str| line.contains("://") && parse_member_row(line).is_some();
     non_blank_lines(text).any(|line| is_member(line.text)) || is_fields_format(text)
 }
 
@@ -183,7 +182,7 @@ fn parse_member_lists<'a>(
                 lists.push(line, parse_json_member(member).ok_or_else(|| incomplete_row_error(line))?);
             }
             lists.is_last_list_open = false;
-        } else if let Some(row) = parse_v3_row(line.text).or_else(|| parse_v2_row(line.text)) {
+        } else if let Some(row) = parse_member_row(line.text) {
             // A password may contain any separator, so it is removed first.
             let urls = line.text.split("://").skip(1);
             let urls = urls.filter_map(|rest| rest.rsplit('@').next()?.split([',', ' ', '\t', '|']).next());
@@ -223,10 +222,7 @@ fn parse_member_lists<'a>(
 fn reject_partial_rows(text: &str) -> Result<(), InputError> {
     let mut is_below_row = false;
     for line in non_blank_lines(text) {
-        let (is_row, has_url) = (
-            parse_v3_row(line.text).or_else(|| parse_v2_row(line.text)).is_some(),
-            line.text.contains("://"),
-        );
+        let (is_row, has_url) = (parse_member_row(line.text).is_some(), line.text.contains("://"));
         // A member's row may follow a shell prompt or a quote marker on the same line.
         let rest = line.text.trim_start_matches(|c| !COLUMN_SEPARATORS.contains(&c) && c != ',');
         let is_hidden =
@@ -277,6 +273,10 @@ pub(super) fn split_cells(line: &str) -> Vec<&str> {
 
 fn is_id(word: &str) -> bool {
     u64::from_str_radix(word, 16).is_ok()
+}
+
+fn parse_member_row(line: &str) -> Option<MemberListRow<'_>> {
+    parse_v3_row(line).or_else(|| parse_v2_row(line))
 }
 
 /// Parses `id, status, name, peer URLs, client URLs[, is learner]`, or the equivalent table row.
