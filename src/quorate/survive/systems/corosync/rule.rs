@@ -208,8 +208,15 @@ fn describe_two_node_quorum(who: LocalizedText, _: QuorumCount) -> LocalizedText
     words!("{who} is quorate, because with two_node a side of one or two nodes needs only 1 vote", who)
 }
 
-fn describe_wait_for_all(who: LocalizedText, tally: QuorumCount) -> LocalizedText {
-    tally.fill_template(who, text!("wait_for_all requires all {all} votes before the first quorum, but the cluster has seen only {have}"))
+fn describe_wait_for_all(
+    _: LocalizedText,
+    QuorumCount { available: have, total: all, .. }: QuorumCount,
+) -> LocalizedText {
+    words!(
+        "wait_for_all requires all {all} votes before the first quorum, but the cluster has seen only {have}",
+        have,
+        all
+    )
 }
 
 impl AvailabilityRule for CorosyncRule {
