@@ -37,7 +37,7 @@ impl Config {
             flaws,
         }
     }
-    /// Returns all nodes except `me`, in ID order.
+    /// Returns all nodes except `me`.
     pub(super) fn others(&self, me: NodeId) -> NodeSet {
         NodeSet::full(self.rule.nodes()).minus(NodeSet::only(me))
     }

@@ -53,9 +53,8 @@ impl Scenario {
     /// Groups faults as a file lists them, so that a fault of a whole site is one group.
     pub(super) fn fault_groups<'a>(&self, mut faults: &'a [Fault]) -> impl Iterator<Item = &'a [Fault]> {
         std::iter::from_fn(move || {
-            let (group, rest) = faults.split_at_checked(self.site_fault_len(faults))?;
-            faults = rest;
-            Some(group)
+            faults.first()?;
+            faults.split_off(..self.site_fault_len(faults))
         })
     }
 

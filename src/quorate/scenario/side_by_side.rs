@@ -235,16 +235,28 @@ impl Scenario {
     pub fn swapped(&self) -> Option<Self> {
         let mut second = self.beside.clone()?;
         let mut other = Self { as_written: self.as_written.swapped(), ..self.clone() };
-        swap(&mut other.entry, &mut second.entry);
-        swap(&mut other.thresholds, &mut second.thresholds);
-        swap(&mut other.quorums, &mut second.quorums);
-        swap(&mut other.settings, &mut second.settings);
-        swap(&mut other.timers_by_hand, &mut second.timers_by_hand);
-        swap(&mut other.changes, &mut second.changes);
-        swap(&mut other.settings_changes, &mut second.settings_changes);
-        swap(&mut other.manual_actions, &mut second.manual_actions);
-        swap(&mut other.claims, &mut second.claims);
-        if let Some(fork) = &mut second.fork {
+        let SecondProtocol {
+            entry,
+            thresholds,
+            quorums,
+            settings,
+            timers_by_hand,
+            changes,
+            settings_changes,
+            manual_actions,
+            claims,
+            fork,
+        } = &mut *second;
+        swap(&mut other.entry, entry);
+        swap(&mut other.thresholds, thresholds);
+        swap(&mut other.quorums, quorums);
+        swap(&mut other.settings, settings);
+        swap(&mut other.timers_by_hand, timers_by_hand);
+        swap(&mut other.changes, changes);
+        swap(&mut other.settings_changes, settings_changes);
+        swap(&mut other.manual_actions, manual_actions);
+        swap(&mut other.claims, claims);
+        if let Some(fork) = fork {
             swap(&mut other.weights, &mut fork.weights);
             swap(&mut other.faults, &mut fork.faults);
         }

@@ -167,15 +167,15 @@ fn client_message(words: &SceneFormatter, record: &Record, id: ClientId) -> Opti
     client_of(record).filter(|client| *client == id)?;
     let (at, node, detail) = (record.at(), record.node, record.detail());
     let is_unheard = record.kind == RecordKind::Unheard;
-    let (text, is_reply, is_lost) = if let RecordDetail::Call { command, .. }
-    | RecordDetail::LostRequest { command, .. } = detail
-    {
-        (words.request_label(command.op), false, is_unheard)
+    let is_violation = false;
+    if let RecordDetail::Call { command, .. } | RecordDetail::LostRequest { command, .. } = detail {
+        let text = words.request_label(command.op);
+        Some(SceneClientMessage { at, node, text, is_reply: false, is_lost: is_unheard, is_violation })
     } else if let RecordDetail::Return { outcome, .. } | RecordDetail::LostAnswer { outcome, .. } = detail {
         // A client that times out has not received a message.
-        (words.reply_label(outcome), true, is_unheard || outcome == Outcome::Unknown)
+        let (text, is_lost) = (words.reply_label(outcome), is_unheard || outcome == Outcome::Unknown);
+        Some(SceneClientMessage { at, node, text, is_reply: true, is_lost, is_violation })
     } else {
-        return None;
-    };
-    Some(SceneClientMessage { at, node, text, is_reply, is_lost, is_violation: false })
+        None
+    }
 }
