@@ -98,7 +98,6 @@ pub(crate) struct ToggleProps {
 /// A switch with a label.
 #[component]
 pub(crate) fn Toggle(props: &ToggleProps) -> Html {
-    // The browser has already toggled the input; it is reset to the session's state.
     let on = props.on;
     let onchange = props.on_switch.reform(move |_: Event| !on);
     let help = (!props.help.is_empty()).then(|| html! { <small>{ props.help.clone() }</small> });

@@ -1,7 +1,7 @@
 //! Runs one scenario with several protocols, and fills in a comparison table as the results arrive.
 
 use super::search::{
-    SearchProps, cancel_button, render_icon_button, render_own_results, render_result_buttons,
+    SearchProps, cancel_button, render_icon_button, render_result_buttons, render_search_outcome,
     render_search_title, screen_reader_status, search_open_scenario, use_form_state,
 };
 use crate::controls::icons::Icon;
@@ -64,7 +64,7 @@ pub(crate) fn CompareTab(props: &SearchProps) -> Html {
                 // The button stays the same element, so that it keeps the focus when its meaning changes.
                 { if is_running { cancel_button(props, SearchKind::CompareProtocols) } else { render_icon_button(lang, name, Icon::Play, search.is_none(), start) } }
             </div>
-            <div>{ search.map(|search| render_own_results(props, &search, render_status)) }</div>
+            <div>{ search.map(|search| render_search_outcome(props, &search, render_status)) }</div>
         </div>
     }
 }

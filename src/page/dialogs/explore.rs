@@ -2,7 +2,7 @@
 
 use super::search::{
     SearchProps, SearchStat, cancel_button, elapsed_time_stat, format_rate, open_revision,
-    render_icon_button, render_own_results, render_search_title, render_stats, screen_reader_status,
+    render_icon_button, render_search_outcome, render_search_title, render_stats, screen_reader_status,
     use_form_state,
 };
 use super::steps::CounterexampleSteps;
@@ -160,7 +160,7 @@ pub(crate) fn ExploreTab(props: &SearchProps) -> Html {
                     { if is_running { cancel_button(props, SearchKind::ExploreStates) } else { render_icon_button(lang, texts::FIND_START, Icon::Search, true, start) } }
                 </div>
             </div>
-            <div>{ search.map(|search| render_own_results(props, &search, render_status)) }</div>
+            <div>{ search.map(|search| render_search_outcome(props, &search, render_status)) }</div>
         </div>
     }
 }

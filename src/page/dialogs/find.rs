@@ -3,7 +3,7 @@
 
 use super::search::{
     CopyButton, SearchProps, SearchStat, cancel_button, elapsed_time_stat, format_rate, render_icon_button,
-    render_own_results, render_search_title, render_skipped_checks, render_stats, screen_reader_status,
+    render_search_outcome, render_search_title, render_skipped_checks, render_stats, screen_reader_status,
     search_open_scenario, use_form_state,
 };
 use crate::controls::SegmentedControl;
@@ -59,7 +59,7 @@ pub(crate) fn FindTab(props: &SearchProps) -> Html {
                     { if is_running { cancel_button(props, SearchKind::FindCounterexample) } else { render_icon_button(lang, name, Icon::Search, primary, start) } }
                 </div>
             </div>
-            <div>{ search.map(|search| render_own_results(props, &search, render_status)) }</div>
+            <div>{ search.map(|search| render_search_outcome(props, &search, render_status)) }</div>
         </div>
     }
 }

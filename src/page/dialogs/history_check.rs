@@ -1,7 +1,7 @@
 //! Checks a history from a file or a sample for linearizability. Shows the verdict, and draws the operations as bars.
 
 use super::search::{
-    SearchProps, SearchStat, cancel_button, elapsed_time_stat, render_own_results, render_search_title,
+    SearchProps, SearchStat, cancel_button, elapsed_time_stat, render_search_outcome, render_search_title,
     render_stats, screen_reader_status,
 };
 use crate::controls::Picker;
@@ -135,7 +135,7 @@ pub(crate) fn HistoryCheckTab(props: &SearchProps) -> Html {
                 <div class="buttons">{ for SAMPLE_HISTORIES.map(sample) }</div>
             </div>
             <div>{ unreadable.as_ref().map(|why| html! { <p class="trouble" role="alert">{ why }</p> }) }</div>
-            <div>{ search.map(|search| render_own_results(props, &search, render_status)) }</div>
+            <div>{ search.map(|search| render_search_outcome(props, &search, render_status)) }</div>
         </div>
     }
 }

@@ -186,7 +186,7 @@ pub(crate) fn search_open_scenario(host: &Host, searches: &Searches, kind: Searc
 
 /// Renders a search's error, or else its results. Those of another scenario are folded away, so that they are not
 /// taken for the open one's.
-pub(crate) fn render_own_results(
+pub(crate) fn render_search_outcome(
     props: &SearchProps,
     search: &BackgroundSearch,
     render: impl FnOnce(&SearchProps, &BackgroundSearch) -> Html,

@@ -16,8 +16,7 @@ use yew::prelude::*;
 pub(super) fn ClientsSection(props: &SetupSectionProps) -> Html {
     let (scenario, lang) = (&props.scenario.0, props.lang);
     let plans = &scenario.clients;
-    let more = Vec::from_iter(plans.iter().cloned().chain([plans.last().cloned().unwrap_or_default()]));
-    let add = props.host.perform_on_click(SetupEdit::Clients(more).into());
+    let add = edit_clients(props, |plans| plans.push(plans.last().cloned().unwrap_or_default()));
     let count = plans.len().to_string();
     let none = plans.is_empty().then(|| html! { <p class="hint">{ words::NO_CLIENTS.get(lang) }</p> });
     let body = html! {
@@ -72,8 +71,7 @@ fn ClientForm(props: &ClientFormProps) -> Html {
         let on_switch = editor.callback(|plan, on: bool| plan.local = on);
         html! { <Toggle label={words::LOCAL.get(lang)} on={plan.local} {on_switch} help={words::LOCAL_HELP.get(lang)} /> }
     });
-    let others = [&scenario.clients[..place], &scenario.clients[place + 1..]].concat();
-    let remove = props.host.perform_on_click(SetupEdit::Clients(others).into());
+    let remove = edit_clients(&editor.props, move |plans| _ = plans.remove(place));
     let limit = editor.callback(|plan, limit: Option<f64>| plan.limit = limit.map(|n| n as u32));
     let time_row = |what: Text, value: Span, least: Span, set: fn(&mut ClientPlan, Span)| {
         let on_change = editor.callback(set);
@@ -190,6 +188,19 @@ fn duration_range_row(
     let label = format!("{name}: {}", what.get(lang));
     let fields = render_time_range(&label, lang, range, (least, DURATION_MAX), false, &editor.callback(set));
     super::render_setting_row(what.get(lang), "", fields)
+}
+
+/// Returns a click handler that changes the list of clients.
+fn edit_clients(
+    props: &SetupSectionProps,
+    change: impl Fn(&mut Vec<ClientPlan>) + 'static,
+) -> Callback<MouseEvent> {
+    let scenario = props.scenario.clone();
+    props.host.callback(move |host, _| {
+        let mut plans = scenario.0.clients.clone();
+        change(&mut plans);
+        host.perform(SetupEdit::Clients(plans));
+    })
 }
 
 /// Edits one of the scenario's clients.

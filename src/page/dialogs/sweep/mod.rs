@@ -9,7 +9,7 @@ use self::bars::{SweepBars, metric_label_and_unit};
 use self::curves::render_cdf_chart;
 use self::tables::{grid_axes, render_grid, render_table};
 use super::search::{
-    SearchProps, cancel_button, render_icon_button, render_own_results, render_result_buttons,
+    SearchProps, cancel_button, render_icon_button, render_result_buttons, render_search_outcome,
     render_search_title, render_skipped_checks, screen_reader_status, search_open_scenario, use_form_state,
 };
 use crate::canvas::words::LEADS_FIRST;
@@ -206,7 +206,7 @@ pub(crate) fn SweepTab(props: &SearchProps) -> Html {
                 // The button stays the same element, so that it keeps the focus when its meaning changes.
                 { if is_running { cancel_button(props, SearchKind::Sweep) } else if !*is_own && form.has_duplicate_field() { html! { <p class="trouble" role="alert">{ texts::SAME_FIELD.get(lang) }</p> } } else { render_icon_button(lang, name, Icon::Play, search.is_none(), start) } }
             </div>
-            <div>{ search.map(|search| render_own_results(props, &search, |props, search| render_status(props, search, &metric))) }</div>
+            <div>{ search.map(|search| render_search_outcome(props, &search, |props, search| render_status(props, search, &metric))) }</div>
             <PublishedExperiments host={host.clone()} {lang} on_open={is_own.setter()} />
         </div>
     }
