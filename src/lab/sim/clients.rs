@@ -211,10 +211,6 @@ impl Client {
         &self.plan
     }
 
-    pub(super) fn colocated_node(&self) -> Option<NodeId> {
-        self.plan.colocated_node()
-    }
-
     /// Returns the node that receives the client's next request.
     pub(super) const fn next_node(&self) -> NodeId {
         self.next_node
@@ -366,7 +362,8 @@ impl Client {
     }
 
     /// Handles a request that has timed out, either by retrying at the next node or by giving up.
-    pub(crate) fn handle_timeout(&mut self, now: Time) -> Option<ClientTimeoutAction> {
+    /// Returns the request, whose `given_up` tells which.
+    pub(crate) fn handle_timeout(&mut self, now: Time) -> Option<OutstandingRequest> {
         self.next_deadline().filter(|deadline| *deadline <= now)?;
         let (_, seq) = self.deadlines.pop_front()?;
         let pending = self.pending.get_mut(&seq)?;
@@ -375,11 +372,7 @@ impl Client {
         self.failure_tracker.record_failure(pending.op, pending.node, self.node_count);
         pending.given_up = !is_read(pending.op) && !self.retries_writes;
         let pending = *pending;
-        Some(if pending.given_up {
-            ClientTimeoutAction::GiveUp(pending)
-        } else {
-            ClientTimeoutAction::Retry(self.retry_at_node(pending, node, now))
-        })
+        Some(if pending.given_up { pending } else { self.retry_at_node(pending, node, now) })
     }
 
     fn retry_at_node(&mut self, pending: OutstandingRequest, node: NodeId, now: Time) -> OutstandingRequest {
@@ -481,15 +474,6 @@ impl Client {
     pub(crate) const fn request(&self, seq: u32) -> RequestId {
         RequestId { client: self.id, seq }
     }
-}
-
-/// What a client does when a request times out.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum ClientTimeoutAction {
-    /// The client retries at another node.
-    Retry(OutstandingRequest),
-    /// The client gives up without knowing the outcome.
-    GiveUp(OutstandingRequest),
 }
 
 /// How a client handled a reply.

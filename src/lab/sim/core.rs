@@ -3,7 +3,7 @@
 
 use super::active_faults::ActiveFaults;
 use super::cause::{InputKind, Link};
-use super::clients::{Client, ClientPlan, ClientTimeoutAction, OutstandingRequest, Pace, ReplyHandling};
+use super::clients::{Client, ClientPlan, OutstandingRequest, Pace, ReplyHandling};
 use super::host::SimulatedHost;
 use super::network::{ManualMessageActions, SimulatedNetwork};
 use super::plan::Plan;
@@ -516,8 +516,7 @@ impl SimCore {
 
     /// Retries or abandons a request that has timed out.
     pub(super) fn on_client_timeout(&mut self, client: u16, mut recorder: Option<&mut Recorder>) {
-        let Some(overdue) = self.clients[usize::from(client)].handle_timeout(self.now) else { return };
-        let (ClientTimeoutAction::Retry(pending) | ClientTimeoutAction::GiveUp(pending)) = overdue;
+        let Some(pending) = self.clients[usize::from(client)].handle_timeout(self.now) else { return };
         let id = self.clients[usize::from(client)].request(pending.seq);
         if let Some(recorder) = recorder.as_deref_mut() {
             recorder.history.record_timeout(self.now, id, !pending.given_up);
@@ -588,7 +587,7 @@ impl SimCore {
     /// Returns the inter-node link that a client's request or response crosses, or `None` if the client reaches the
     /// node directly.
     fn client_link(&self, client: ClientId, node: NodeId, is_request: bool) -> Option<(NodeId, NodeId)> {
-        let at = self.clients.get(usize::from(client.0))?.colocated_node()?;
+        let at = self.clients.get(usize::from(client.0))?.plan().colocated_node()?;
         (at != node).then_some(if is_request { (at, node) } else { (node, at) })
     }
 

@@ -165,12 +165,6 @@ impl<E: Copy> Queue<E> {
     pub(super) fn approx_bytes(&self) -> usize {
         self.len() * size_of::<EventKey>() + self.slab.len() * (size_of::<E>() + size_of::<u32>())
     }
-
-    #[must_use]
-    #[cfg(test)]
-    fn is_empty(&self) -> bool {
-        self.heap.is_empty() && self.zero_delay_keys.is_empty()
-    }
 }
 
 #[cfg(test)]
@@ -201,7 +195,7 @@ mod tests {
         assert_eq!((queue.len(), queue.next_at()), (6, Some(Time(4))));
         let order: String = std::iter::from_fn(|| queue.pop().map(|(_, event)| event)).collect();
         assert_eq!(order, "bcdefg");
-        assert!(queue.is_empty());
+        assert_eq!(queue.len(), 0);
     }
 
     #[test]

@@ -80,7 +80,7 @@ impl<P: Protocol> Clone for World<P> {
 impl<P: Protocol> World<P> {
     /// A cluster in which all nodes have just started, before any other event.
     #[must_use]
-    pub fn new(plan: Arc<Plan>, config: Arc<P::Config>, recorder: Option<&mut Recorder>) -> Self {
+    pub fn new(plan: Arc<Plan>, config: Arc<P::Config>, mut recorder: Option<&mut Recorder>) -> Self {
         let core = SimCore::new(
             plan,
             P::spec_in(&config),
@@ -139,7 +139,6 @@ impl<P: Protocol> World<P> {
             in_flight_messages: Vec::new(),
             effects: out,
         };
-        let mut recorder = recorder;
         for (node, effects) in NodeId::all(first.len()).zip(first) {
             world.core.event_count += 1;
             if let Some(recorder) = recorder.as_deref_mut() {
@@ -403,18 +402,15 @@ impl<P: Protocol> World<P> {
                 let cut = self.core.is_client_link_cut(id, node, true, hop);
                 if self.health(node) == Health::Up && !cut {
                     self.deliver_request(node, id, op, recorder);
-                } else if let Some(recorder) = recorder {
+                } else {
                     let lost = RecordDetail::LostRequest { command: Command { request: id, op }, cut };
-                    recorder.push(Record::new(self.core.now, node, lost));
+                    self.record_event(node, lost, recorder);
                 }
             }
             SimEvent::Response { id, outcome, node, message_number, hop, .. } => {
                 let context = self.core.in_flight_contexts.remove(&message_number);
                 if self.core.is_client_link_cut(id, node, false, hop) {
-                    if let Some(recorder) = recorder {
-                        let lost = RecordDetail::LostAnswer { request: id, outcome };
-                        recorder.push(Record::new(self.core.now, node, lost));
-                    }
+                    self.record_event(node, RecordDetail::LostAnswer { request: id, outcome }, recorder);
                     return;
                 }
                 let needed = P::vouchers(&self.config);
@@ -432,14 +428,9 @@ impl<P: Protocol> World<P> {
                 match plan.manual_actions[usize::from(index)] {
                     ManualAction::Timeout { node, timer, .. } => {
                         let health = self.health(node);
-                        if let Some(recorder) = recorder.as_deref_mut() {
-                            let detail = RecordDetail::Hand {
-                                timer,
-                                put_off: Span(0),
-                                in_vain: TimerNoEffectReason::from_health(health),
-                            };
-                            recorder.push(Record::new(self.core.now, node, detail));
-                        }
+                        let in_vain = TimerNoEffectReason::from_health(health);
+                        let detail = RecordDetail::Hand { timer, put_off: Span(0), in_vain };
+                        self.record_event(node, detail, recorder.as_deref_mut());
                         if health == Health::Up {
                             self.fire_timer(node, timer, recorder);
                         }
@@ -447,12 +438,9 @@ impl<P: Protocol> World<P> {
                     ManualAction::PutOff { node, timer, by, .. } => {
                         let health = self.health(node);
                         let runs = health == Health::Up && self.core.postpone_timer(node, timer, by);
-                        if let Some(recorder) = recorder {
-                            let in_vain = TimerNoEffectReason::from_health(health)
-                                .or((!runs).then_some(TimerNoEffectReason::Idle));
-                            let detail = RecordDetail::Hand { timer, put_off: by, in_vain };
-                            recorder.push(Record::new(self.core.now, node, detail));
-                        }
+                        let in_vain = TimerNoEffectReason::from_health(health)
+                            .or((!runs).then_some(TimerNoEffectReason::Idle));
+                        self.record_event(node, RecordDetail::Hand { timer, put_off: by, in_vain }, recorder);
                     }
                     ManualAction::Propose { node, op, .. } => {
                         self.core.send_manual_request(op, node, recorder.take());

@@ -21,10 +21,8 @@ impl<P: Protocol> World<P> {
     ) {
         self.core.active_faults.set_active(&self.core.faults, which, opens);
         self.core.latest_fault = which;
-        if let Some(recorder) = recorder.as_deref_mut() {
-            let fault = RecordDetail::Fault { which: which.into(), opens };
-            recorder.push(Record::new(self.core.now, NodeId(0), fault));
-        }
+        let fault = RecordDetail::Fault { which: which.into(), opens };
+        self.record_event(NodeId(0), fault, recorder.as_deref_mut());
         match self.core.faults[usize::from(which)].kind {
             FaultKind::AgentPause { node } => {
                 let host = &mut self.core.hosts[node.index()];
@@ -124,7 +122,7 @@ impl<P: Protocol> World<P> {
         }
     }
 
-    fn record_event(&self, node: NodeId, detail: RecordDetail, recorder: Option<&mut Recorder>) {
+    pub(super) fn record_event(&self, node: NodeId, detail: RecordDetail, recorder: Option<&mut Recorder>) {
         if let Some(recorder) = recorder {
             recorder.push(Record::new(self.core.now, node, detail));
         }
