@@ -4,7 +4,7 @@
 //! A cluster of 101 nodes has 2¹⁰¹ subsets, but its BDD rarely has more than a few thousand vertices. Questions
 //! about all subsets are answered in one pass over the vertices (Bryant 1986; for families of sets, Minato 1993).
 
-use super::minimal::quorum_sort_key;
+use super::minimal::{quorum_sort_key, sort_quorums};
 use super::{Expr, MinimalQuorumStats};
 use crate::model::{CompactSort, Fingerprint, NodeId, NodeSet};
 use std::collections::HashMap;
@@ -599,7 +599,7 @@ impl Bdd {
         })
     }
 
-    /// All sets of a family, in no particular order.
+    /// All sets of a family, sorted by size and then in lexicographic order.
     pub(crate) fn enumerate_sets(&self) -> Vec<NodeSet> {
         let mut found = Vec::new();
         let mut open = vec![(self.root, NodeSet::EMPTY)];
@@ -613,6 +613,7 @@ impl Bdd {
                 None => {}
             }
         }
+        sort_quorums(&mut found);
         found
     }
 }

@@ -13,6 +13,7 @@
 use super::Measure::{self, Latency, Load, Network};
 use super::bdd::Bdd;
 use super::spec::{READ, WRITE};
+use super::stake::common_divisor;
 use super::{NodeCost, Phase, QuorumAnalysisError};
 use crate::model::NodeSet;
 use microlp::{ComparisonOp, LinearExpr, OptimizationDirection, Problem, Solution, SolveOutcome, Variable};
@@ -246,9 +247,7 @@ impl ColumnGeneration<'_> {
         let mut at_most = |measure: Measure, of: &dyn Fn(&CandidateQuorum) -> f64| {
             let mut sum = LinearExpr::empty();
             sum.add(measures[measure as usize], -1.0);
-            for (candidate, share) in known.iter().zip(&shares) {
-                sum.add(*share, of(candidate));
-            }
+            sum.extend(known.iter().zip(&shares).map(|(candidate, share)| (*share, of(candidate))));
             problem.add_constraint(sum, ComparisonOp::Le, 0.0);
         };
         for group in 0..self.symmetry_groups.len() {
@@ -257,10 +256,8 @@ impl ColumnGeneration<'_> {
         at_most(Network, &|candidate| self.network_load(candidate));
         at_most(Latency, &|candidate| self.weighted_latency(candidate));
         for phase in [READ, WRITE] {
-            let mut sum = LinearExpr::empty();
-            for (_, share) in known.iter().zip(&shares).filter(|(candidate, _)| candidate.phase == phase) {
-                sum.add(*share, 1.0);
-            }
+            let own = known.iter().zip(&shares).filter(|(candidate, _)| candidate.phase == phase);
+            let sum: LinearExpr = own.map(|(_, share)| (*share, 1.0)).collect();
             problem.add_constraint(sum, ComparisonOp::Eq, 1.0);
         }
         let solution = require_solution(problem.solve())?;
@@ -325,10 +322,7 @@ impl ColumnGeneration<'_> {
             asked().map(load).sum::<i128>() * base <= lower_bound * all * every * members.len() as i128
         });
         let proven = base > 0 && adds_up(READ) && adds_up(WRITE) && reached;
-        let (mut common, mut rest) = (base, lower_bound);
-        while rest != 0 {
-            (common, rest) = (rest, common % rest);
-        }
+        let common = common_divisor(&[base.unsigned_abs(), lower_bound.unsigned_abs()]) as i128;
         proven.then(|| ((lower_bound / common) as u64, (base / common) as u64))
     }
 

@@ -3,7 +3,6 @@
 
 use super::bdd::{BDD_TRUE, Bdd, BddId, BddTable};
 use super::expr_analysis::build_bdds;
-use super::minimal::sort_quorums;
 use super::spec::{READ, WRITE};
 use super::{
     MINIMAL_LISTED_MAX, MinimalQuorumStats, Phase, QuorumAnalysisError, Rule, availability,
@@ -118,11 +117,7 @@ fn analyze_phase(
     let minimal = table.minimal_quorums(phase)?;
     let minimal = table.extract_bdd(minimal);
     let minimal_quorum_stats = minimal.count_and_size_range();
-    let listed = (minimal_quorum_stats.count <= MINIMAL_LISTED_MAX as u128).then(|| {
-        let mut sets = minimal.enumerate_sets();
-        sort_quorums(&mut sets);
-        sets
-    });
+    let listed = (minimal_quorum_stats.count <= MINIMAL_LISTED_MAX as u128).then(|| minimal.enumerate_sets());
     let swings = quorums.banzhaf_swings();
     let all: u128 = swings.iter().sum();
     Ok(PhaseQuorumMetrics {
@@ -138,6 +133,7 @@ fn analyze_phase(
 mod tests {
     use super::*;
     use crate::quorum::Expr;
+    use crate::quorum::minimal::sort_quorums;
 
     fn drawing(mut state: u32) -> impl FnMut(usize) -> usize {
         move |below| {

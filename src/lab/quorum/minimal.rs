@@ -108,9 +108,7 @@ pub fn minimal_quorums(rule: &Rule, phase: Phase) -> Option<Vec<NodeSet>> {
         return None;
     }
     if let Some(family) = expr_analysis::minimal_quorums_bdd(rule, phase) {
-        let mut found = family.enumerate_sets();
-        sort_quorums(&mut found);
-        return Some(found);
+        return Some(family.enumerate_sets());
     }
     let nodes = nodes_heaviest_first(rule);
     // after[i]: the total weight of the i-th and later nodes.
