@@ -27,12 +27,6 @@ pub struct Constants {
 }
 
 impl Constants {
-    /// The model that the constants belong to.
-    #[must_use]
-    pub(crate) const fn model(&self) -> &'static str {
-        self.model_id
-    }
-
     /// The value of a constant; 0 if the model does not have it.
     #[must_use]
     pub fn get(&self, id: &str) -> u32 {

@@ -304,12 +304,7 @@ impl Explorer {
         if state >= self.store.len() {
             return Vec::new();
         }
-        let mut numbers = vec![state];
-        let mut at = state;
-        while let Some(parent) = self.store.parent(at) {
-            numbers.push(parent);
-            at = parent;
-        }
+        let numbers: Vec<u32> = std::iter::successors(Some(state), |at| self.store.parent(*at)).collect();
         let mut path: Vec<ExploredStep> = Vec::with_capacity(numbers.len());
         let Self { system, store, scratch_buffers, .. } = self;
         let [_, image, least] = scratch_buffers;

@@ -49,7 +49,7 @@ use std::rc::Rc;
 use view::ExploredNodesView;
 
 /// An explored state, unpacked into its components.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 struct UnpackedState {
     /// The number of message losses, duplicates, crashes, timeouts and client requests so far, in that order.
     event_counts: [u8; 5],
@@ -87,8 +87,6 @@ pub struct BoundedSystem {
     empty_reaction: Rc<NodeReaction>,
     client_commands: Vec<Command>,
     key_buffer: Vec<u64>,
-    /// The heap memory owned by the values in `checker_states` and `in_flight_sets`, in bytes.
-    heap_bytes: usize,
 }
 
 impl BoundedSystem {
@@ -127,16 +125,11 @@ impl BoundedSystem {
             in_flight_sets: InternPool::new(),
             check_cache: ResultCache::new(2 + rule.nodes().div_ceil(2)),
             in_flight_cache: ResultCache::new(2),
-            empty_reaction: Rc::new(NodeReaction {
-                id: u32::MAX,
-                steps: Vec::new(),
-                sent_message_ids: Vec::new(),
-            }),
+            empty_reaction: Rc::new(NodeReaction { id: u32::MAX, ..NodeReaction::default() }),
             key_buffer: Vec::new(),
             client_commands: (0..bounds.total_requests())
                 .map(|count| bounds.nth_command(count, P::asks(count)))
                 .collect(),
-            heap_bytes: 0,
         }
     }
 
@@ -177,12 +170,8 @@ impl BoundedSystem {
     }
 
     fn intern_in_flight(&mut self, messages: Vec<u32>) -> u32 {
-        let (before, length) = (self.in_flight_sets.len(), messages.len());
-        let number = self.in_flight_sets.intern(messages);
-        if self.in_flight_sets.len() > before {
-            self.heap_bytes += length * size_of::<u32>();
-        }
-        number
+        let bytes = messages.len() * size_of::<u32>();
+        self.in_flight_sets.intern_with_heap(messages, bytes)
     }
 
     /// Applies the state changes with which a node responds to an event, starting at index `first` of
@@ -295,12 +284,8 @@ impl BoundedSystem {
     }
 
     fn intern_checker_state(&mut self, checker_state: CheckerState) -> u32 {
-        let (before, bytes) = (self.checker_states.len(), checker_state.approx_heap_bytes());
-        let number = self.checker_states.intern(checker_state);
-        if self.checker_states.len() > before {
-            self.heap_bytes += bytes;
-        }
-        number
+        let bytes = checker_state.approx_heap_bytes();
+        self.checker_states.intern_with_heap(checker_state, bytes)
     }
 
     /// Adds a client request to a checker state's history, and returns the ID of the new checker state.
@@ -320,13 +305,8 @@ impl BoundedSystem {
         let nothing = self.intern_in_flight(Vec::new());
         let outcomes: Vec<Rc<NodeReaction>> =
             node_state_ids.iter().map(|machine| self.protocol.react(*machine, NodeStimulus::Boot)).collect();
-        let mut current = UnpackedState {
-            event_counts: [0; 5],
-            violated_mask: 0,
-            checker_state_id: 0,
-            in_flight_set_id: nothing,
-            node_state_ids,
-        };
+        let mut current =
+            UnpackedState { in_flight_set_id: nothing, node_state_ids, ..UnpackedState::default() };
         // All nodes must exist before the properties check the first one.
         for (node, outcome) in outcomes.iter().enumerate() {
             current.node_state_ids[node] =
@@ -509,6 +489,5 @@ impl System for BoundedSystem {
             + self.checker_states.approx_bytes()
             + self.in_flight_sets.approx_bytes()
             + cache_bytes
-            + self.heap_bytes
     }
 }

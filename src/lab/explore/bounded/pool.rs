@@ -11,15 +11,13 @@ pub(super) struct InternPool<T> {
     /// An open-addressing hash table. Each entry holds an item's ID and 32 bits of its hash, or `u64::MAX` if it is
     /// empty.
     table: Vec<u64>,
+    /// The heap memory that the items own, as reported to [`Self::intern_with_heap`].
+    heap_bytes: usize,
 }
 
 impl<T: PartialEq + Hash> InternPool<T> {
     pub(super) fn new() -> Self {
-        Self { items: Vec::new(), table: vec![u64::MAX; 64] }
-    }
-
-    pub(super) fn len(&self) -> usize {
-        self.items.len()
+        Self { items: Vec::new(), table: vec![u64::MAX; 64], heap_bytes: 0 }
     }
 
     pub(super) fn get(&self, id: u32) -> &T {
@@ -47,6 +45,16 @@ impl<T: PartialEq + Hash> InternPool<T> {
         id
     }
 
+    /// Like [`Self::intern`], and counts the value's `heap_bytes` towards the pool's size if the value is new.
+    pub(super) fn intern_with_heap(&mut self, item: T, heap_bytes: usize) -> u32 {
+        let before = self.items.len();
+        let id = self.intern(item);
+        if self.items.len() > before {
+            self.heap_bytes += heap_bytes;
+        }
+        id
+    }
+
     fn grow(&mut self) {
         let mask = self.table.len() * 2 - 1;
         self.table = vec![u64::MAX; mask + 1];
@@ -60,9 +68,9 @@ impl<T: PartialEq + Hash> InternPool<T> {
         }
     }
 
-    /// Returns the approximate size in bytes, excluding heap data owned by the values.
+    /// Returns the approximate size in bytes, including the heap memory that was reported for the values.
     pub(super) fn approx_bytes(&self) -> usize {
-        self.items.capacity() * size_of::<T>() + self.table.len() * size_of::<u64>()
+        self.items.capacity() * size_of::<T>() + self.table.len() * size_of::<u64>() + self.heap_bytes
     }
 }
 

@@ -63,7 +63,7 @@ pub(super) struct ReactionStep {
 }
 
 /// The steps that a node takes and the messages that it sends in response to a stimulus.
-#[derive(Debug)]
+#[derive(Debug, Default)]
 pub(super) struct NodeReaction {
     /// A unique ID for this response of a node to an event, used as a cache key.
     pub(super) id: u32,
@@ -199,13 +199,9 @@ impl<P: Protocol> InternedProtocol<P> {
     }
 
     fn intern_node(&mut self, machine: ExploredNode<P>) -> u32 {
-        let (before, bytes) = (self.node_states.len(), machine.disk.weight());
-        let number = self.node_states.intern(machine);
-        if self.node_states.len() > before {
-            // The node's own state is about as large as its copy on disk.
-            self.heap_bytes += 2 * bytes;
-        }
-        number
+        // The node's own state is about as large as its copy on disk.
+        let bytes = 2 * machine.disk.weight();
+        self.node_states.intern_with_heap(machine, bytes)
     }
 
     /// Handles one input and applies its effects. The node's messages to itself are added to `self_messages`.
@@ -287,8 +283,7 @@ impl<P: Protocol> ErasedProtocol for InternedProtocol<P> {
         let mut now = self.node_states.get(machine).clone();
         // Use a separate counter for IDs, because `reaction_cache` may be full and not store this reaction.
         self.reaction_count += 1;
-        let mut outcome =
-            NodeReaction { id: self.reaction_count, steps: Vec::new(), sent_message_ids: Vec::new() };
+        let mut outcome = NodeReaction { id: self.reaction_count, ..NodeReaction::default() };
         let mut self_messages = VecDeque::new();
         let input = match stimulus {
             NodeStimulus::Crash => {

@@ -3,7 +3,7 @@
 
 use super::{
     ACCEPTOR_COUNT, ACCEPTORS, BALLOT_COUNT, Specification, VALUE_COUNT, format_set, format_tuple,
-    indexed_name,
+    indexed_name, permute_vote,
 };
 use crate::explore::constants::{Constant, Constants};
 use crate::explore::layout::{BitField, BitLayout};
@@ -127,13 +127,6 @@ impl FastPaxos {
         those.fold(0, |set, replica| set | 1 << replica)
     }
 
-    fn permute_vote(&self, vote: u64, values: &[u8]) -> u64 {
-        match self.voted_value(vote) {
-            0 => 0,
-            value => vote - value + u64::from(values[value as usize - 1]) + 1,
-        }
-    }
-
     fn format_vote(&self, vote: u64) -> String {
         match self.voted_value(vote) as usize {
             0 => "0, none".into(),
@@ -225,12 +218,12 @@ impl System for FastPaxos {
         for (replica, to) in replicas.iter().enumerate() {
             let to = usize::from(*to);
             self.max_ballot[to].set(out, self.max_ballot[replica].get(state));
-            self.vote[to].set(out, self.permute_vote(self.vote[replica].get(state), values));
+            self.vote[to].set(out, permute_vote(self.vote[replica].get(state), values));
             for ballot in 1..=self.last_ballot {
                 let (from, to) = (self.message_index(replica, ballot), self.message_index(to, ballot));
                 let promised = match self.phase_1b_messages[from].get(state) {
                     0 => 0,
-                    promised => 1 + self.permute_vote(promised - 1, values),
+                    promised => 1 + permute_vote(promised - 1, values),
                 };
                 self.phase_1b_messages[to].set(out, promised);
                 self.phase_2b_messages[to].set(out, value(self.phase_2b_messages[from].get(state)));

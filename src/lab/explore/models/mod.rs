@@ -43,8 +43,8 @@ impl Specification {
     /// # Errors
     /// If the constants belong to another model.
     pub fn build(&self, constants: &Constants) -> Result<Box<dyn System>, ExploreError> {
-        if constants.model() != self.id {
-            return Err(ExploreError::Other { theirs: constants.model(), own: self.id });
+        if constants.model_id != self.id {
+            return Err(ExploreError::Other { theirs: constants.model_id, own: self.id });
         }
         Ok((self.build_system)(constants))
     }
@@ -115,6 +115,15 @@ const VALUE_COUNT: Constant =
 
 const BALLOT_COUNT: Constant =
     Constant { id: "ballots", help: text!("ballots, numbered from 0"), least: 1, most: 6, default: 2 };
+
+/// Renames the value in a vote, which is 0 for none and otherwise numbers the pairs of ballot and value from 1.
+fn permute_vote(vote: u64, values: &[u8]) -> u64 {
+    let count = values.len() as u64;
+    match vote {
+        0 => 0,
+        vote => 1 + (vote - 1) / count * count + u64::from(values[((vote - 1) % count) as usize]),
+    }
+}
 
 /// Formats a zero-based index as a name in the style of the specifications, such as `a1` or `r3`.
 fn indexed_name(letter: char, index: usize) -> String {

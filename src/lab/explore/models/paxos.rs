@@ -6,7 +6,7 @@
 
 use super::{
     ACCEPTOR_COUNT, ACCEPTORS, AT_MOST_ONE_CHOSEN, BALLOT_COUNT, CAN_CHOOSE_VALUE, Specification,
-    VALUE_COUNT, format_set, format_tuple, indexed_name,
+    VALUE_COUNT, format_set, format_tuple, indexed_name, permute_vote,
 };
 use crate::explore::constants::Constants;
 use crate::explore::layout::{BitField, BitLayout};
@@ -124,15 +124,6 @@ impl Paxos {
         ways
     }
 
-    /// Applies a permutation of the values to an encoded vote.
-    fn permute_vote(&self, vote: u64, values: &[u8]) -> u64 {
-        let count = self.value_count as u64;
-        match vote {
-            0 => 0,
-            vote => 1 + (vote - 1) / count * count + u64::from(values[((vote - 1) % count) as usize]),
-        }
-    }
-
     fn format_vote(&self, vote: u64) -> String {
         let count = self.value_count as u64;
         match vote {
@@ -223,12 +214,12 @@ impl System for Paxos {
         for (acceptor, to) in acceptors.iter().enumerate() {
             let to = usize::from(*to);
             self.max_bal[to].set(out, self.max_bal[acceptor].get(state));
-            self.vote[to].set(out, self.permute_vote(self.vote[acceptor].get(state), values));
+            self.vote[to].set(out, permute_vote(self.vote[acceptor].get(state), values));
             for ballot in 0..self.ballot_count {
                 let (from, to) = (self.message_index(acceptor, ballot), self.message_index(to, ballot));
                 let promised = match self.phase_1b_messages[from].get(state) {
                     0 => 0,
-                    promised => 1 + self.permute_vote(promised - 1, values),
+                    promised => 1 + permute_vote(promised - 1, values),
                 };
                 self.phase_1b_messages[to].set(out, promised);
                 self.phase_2b_messages[to].set(out, value(self.phase_2b_messages[from].get(state)));
