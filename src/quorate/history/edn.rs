@@ -9,6 +9,7 @@ use crate::scenario::words;
 const DEEP: u32 = 32;
 
 /// A streaming parser for EDN values.
+#[derive(Default)]
 pub(super) struct EdnReader<'a> {
     text: &'a str,
     /// The current byte offset, which is always on a character boundary.
@@ -23,14 +24,7 @@ pub(super) struct EdnReader<'a> {
 
 impl<'a> EdnReader<'a> {
     pub(super) fn new(text: &'a str) -> Self {
-        Self {
-            text,
-            offset: 0,
-            line: 1,
-            outer_closing_bracket: None,
-            is_outer_list_closed: false,
-            is_json: false,
-        }
+        Self { text, line: 1, ..Self::default() }
     }
 
     /// Parses text that is known to be valid JSON. Returns `None` if it is nested too deeply.

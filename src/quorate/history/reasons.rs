@@ -67,6 +67,17 @@ impl History {
             let (who, what) = (names.process(call.process), describe_call(call, model, names, lang));
             said!(lang, "{who} {what} ({when})", who, what, when = names.span(place, lang))
         };
+        let first_unexplained = |what: String| {
+            said!(
+                lang,
+                "{what}. This is the first reply that no ordering of the operations can explain.",
+                what
+            )
+        };
+        let on_key = |first: String| match names.key(failure.key) {
+            Some(key) => said!(lang, "On key {key}, {first}", key, first),
+            None => first,
+        };
         if let Some(CumulativeObject::Versioned(versions)) = &self.special_checker {
             let describe = |place: &u32| match versions.get(place) {
                 Some(version) => said!(lang, "{what} at version {version}", what = describe(*place), version),
@@ -81,32 +92,18 @@ impl History {
                         other = describe(other)
                     )
                 }
-                _ if failure.is_exact => said!(
-                    lang,
-                    "{what}. This is the first reply that no ordering of the operations can explain.",
-                    what = describe(&failure.stuck)
-                ),
+                _ if failure.is_exact => first_unexplained(describe(&failure.stuck)),
                 _ => said!(
                     lang,
                     "{what}. No ordering of the operations explains all the replies up to this one.",
                     what = describe(&failure.stuck)
                 ),
             };
-            return names
-                .key(failure.key)
-                .map_or(first.clone(), |key| said!(lang, "On key {key}, {first}", key, first));
+            return on_key(first);
         }
         let is_long = failure.is_exact && failure.unordered.len() > LISTED_CONFLICTS_MAX;
         let mut sentences = vec![if is_long {
-            let what = describe(failure.stuck);
-            let first = said!(
-                lang,
-                "{what}. This is the first reply that no ordering of the operations can explain.",
-                what
-            );
-            names
-                .key(failure.key)
-                .map_or(first.clone(), |key| said!(lang, "On key {key}, {first}", key, first))
+            on_key(first_unexplained(describe(failure.stuck)))
         } else {
             failure.sentence(&self.calls, model, names, lang)
         }];

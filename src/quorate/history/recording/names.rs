@@ -77,13 +77,8 @@ impl ProtocolSpecBuilder {
         let roles = self.roles.iter().map(|name| role_spec(leak_str(name), head));
         let roles = std::iter::once(INITIAL_ROLE).chain(roles).collect::<Vec<_>>().leak();
         Box::leak(Box::new(Spec {
-            id: format!("recording-{:08x}", id.finish() as u32).leak(),
-            name: Text::same(system),
             summary: text!("A run recorded from a real cluster."),
-            sources: &[],
             epoch: EpochSpec { name: epoch, kind: ArgKind::Number },
-            phases: &[],
-            must_meet: &[],
             rules: roles.iter().map(|role| role_change_rule(role, head, system)).collect::<Vec<_>>().leak(),
             roles,
             messages: self
@@ -92,11 +87,7 @@ impl ProtocolSpecBuilder {
                 .map(|message| message.spec_entry(epoch.en))
                 .collect::<Vec<_>>()
                 .leak(),
-            timers: &[],
-            settings: &[],
-            flaws: &[],
-            byzantine: None,
-            rounds: &[],
+            ..Spec::named(format!("recording-{:08x}", id.finish() as u32).leak(), Text::same(system))
         }))
     }
 }
