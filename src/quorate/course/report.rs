@@ -53,7 +53,7 @@ pub struct TestCheck {
 }
 
 /// A run in which a script fails.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct TestFailure {
     /// A description of the failure.
     pub sentence: LocalizedText,
@@ -115,14 +115,7 @@ impl TestFailure {
                 claim.by.get_or_insert(Time(scenario.duration.0));
             }
         }
-        Self {
-            sentence,
-            document: to_json(&annotated),
-            property: None,
-            at_us: at.0,
-            is_undecided: false,
-            line: None,
-        }
+        Self { sentence, document: to_json(&annotated), at_us: at.0, ..Self::default() }
     }
 
     /// Creates the result for a run in which a check gave up.
@@ -130,7 +123,7 @@ impl TestFailure {
         let at = Time(scenario.duration.0);
         let document =
             to_json(&annotate_failed_scenario(scenario, &words!("Test inconclusive"), &sentence, at));
-        Self { sentence, document, property: None, at_us: at.0, is_undecided: true, line: None }
+        Self { sentence, document, at_us: at.0, is_undecided: true, ..Self::default() }
     }
 
     /// Creates the failure of a run that breaks one of Raft's rules, and ends that run at the wrong step.

@@ -25,6 +25,7 @@ const EVENTS_PER_MS: u64 = 2;
 const RUNS_TO_DECIDE: u64 = 3;
 
 /// A test in progress. The same scenario always gives the same result.
+#[derive(Default)]
 pub struct Test {
     pub(super) suite: Suite,
     report: TestReport,
@@ -67,10 +68,12 @@ struct Retrial {
     met: u64,
 }
 
+#[derive(Default)]
 enum Stage {
     /// A run for the check with this index; the last check is the search.
     Running(usize, Box<Trial>),
     Shrinking(Box<Shrinker>),
+    #[default]
     Done,
 }
 
@@ -103,20 +106,9 @@ impl Test {
             limit: report.total,
             suite,
             report,
-            stage: Stage::Done,
-            schedules: Vec::new(),
-            shortest: None,
             tries: TRIES_MAX,
-            unmet: None,
-            broken_rule: None,
-            has_checked_rules: false,
-            has_hidden_step: false,
-            flood: None,
-            inconclusive: None,
-            retrial: None,
             seed: u64::from(seed) << 32,
-            steps: 0,
-            passed_ahead: Arc::default(),
+            ..Self::default()
         };
         test.stage = test.check(0).unwrap_or(Stage::Done);
         test

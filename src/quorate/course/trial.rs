@@ -85,14 +85,11 @@ impl Trial {
                 if may_exceed_limits && crate::script::exceeds_limit(&violation.witness) {
                     return Some(TrialVerdict::Abandoned);
                 }
-                return Some(TrialVerdict::Fatal(TestFailure::from_violation(
-                    &self.requirement.scenario,
-                    &violation,
-                )));
+                return Some(TrialVerdict::Fatal(TestFailure::from_violation(self.scenario(), &violation)));
             }
             return Some(TrialVerdict::Violated(Box::new(FailingSchedule {
                 schedule: 0,
-                scenario: self.requirement.scenario.clone(),
+                scenario: self.scenario().clone(),
                 violation,
             })));
         }
@@ -164,12 +161,8 @@ impl Trial {
             Some(EndCondition::Serving) => return self.check_service(),
             None => {}
         }
-        if let Some((why, at)) = wrong_reply(&self.requirement.scenario, &*self.run) {
-            return TrialVerdict::RequirementUnmet(TestFailure::from_check(
-                &self.requirement.scenario,
-                why,
-                at,
-            ));
+        if let Some((why, at)) = wrong_reply(self.scenario(), &*self.run) {
+            return TrialVerdict::RequirementUnmet(TestFailure::from_check(self.scenario(), why, at));
         }
         self.check_rejections().or_else(|| self.check_claims()).unwrap_or(TrialVerdict::Passed)
     }
@@ -245,7 +238,7 @@ impl Trial {
              for a long loop that runs often.",
             millions = STEPS_MAX / 1_000_000
         );
-        TrialVerdict::Fatal(TestFailure::from_check(&self.requirement.scenario, why, self.run.computed()))
+        TrialVerdict::Fatal(TestFailure::from_check(self.scenario(), why, self.run.computed()))
     }
 
     fn too_many_events_failure(&self) -> TestFailure {
@@ -256,7 +249,7 @@ impl Trial {
             events,
             ms
         );
-        TestFailure::from_check(&self.requirement.scenario, why, at)
+        TestFailure::from_check(self.scenario(), why, at)
     }
 
     fn check_single_leader(&self) -> TrialVerdict {
@@ -267,17 +260,15 @@ impl Trial {
         if matches!(terms[..], [term] if states().all(|seen| seen.epoch <= term)) {
             return TrialVerdict::Passed;
         }
-        let why = failure_text::join_sentences(&[
-            self.requirement.scenario.text.clone(),
-            failure_text::describe_roles(run),
-        ]);
-        TrialVerdict::MissedDeadline(TestFailure::from_check(&self.requirement.scenario, why, run.end()))
+        let why =
+            failure_text::join_sentences(&[self.scenario().text.clone(), failure_text::describe_roles(run)]);
+        TrialVerdict::MissedDeadline(TestFailure::from_check(self.scenario(), why, run.end()))
     }
 
     fn check_rejections(&self) -> Option<TrialVerdict> {
-        let (why, at) = wrong_refusal(&self.requirement.scenario, &*self.run).filter(|_| self.is_exercise)?;
+        let (why, at) = wrong_refusal(self.scenario(), &*self.run).filter(|_| self.is_exercise)?;
         // The failing scenario is truncated here, but must still claim that replies are required.
-        let mut scenario = self.requirement.scenario.clone();
+        let mut scenario = self.scenario().clone();
         let claim =
             scenario.claims.iter_mut().find(|claim| matches!(claim.what, EventPattern::Answered { .. }))?;
         claim.from = claim.from.min(at);
@@ -293,7 +284,7 @@ impl Trial {
         let ClaimResult { text, reason, .. } = claim.check_by(&census, run);
         let exceeded = claim.exceeded(&census, run).and_then(|event| run.trace().event(event).last());
         let at = exceeded.map(|record| record.at()).or(claim.by).unwrap_or(run.end());
-        let failure = |why| TestFailure::from_check(&self.requirement.scenario, why, at);
+        let failure = |why| TestFailure::from_check(self.scenario(), why, at);
         if !self.is_exercise {
             return Some(TrialVerdict::RequirementUnmet(failure(words!(
                 "This claim failed: {text} In this run, {reason}.",
@@ -305,7 +296,7 @@ impl Trial {
             || failure_text::describe_unmet_claim(claim, run),
             |record| failure_text::describe_forbidden_event(record.node, at),
         );
-        let failure = failure(failure_text::join_sentences(&[self.requirement.scenario.text.clone(), seen]));
+        let failure = failure(failure_text::join_sentences(&[self.scenario().text.clone(), seen]));
         // A forbidden event is a failure regardless of the seed.
         let is_deadline = exceeded.is_none() || claim.from > Time(0);
         Some(if is_deadline {
