@@ -578,6 +578,7 @@ mod tests {
     }
 
     /// A goal that waits for what the test says.
+    #[derive(Clone)]
     struct Waits(Rc<Cell<WaitState>>);
 
     impl Eventually for Waits {

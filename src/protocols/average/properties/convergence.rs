@@ -119,10 +119,6 @@ impl Eventually for ValuesConverge {
             ..Witness::plain(text)
         })
     }
-
-    fn duplicate(&self) -> Option<Box<dyn Eventually>> {
-        Some(Box::new(self.clone()))
-    }
 }
 
 impl ValuesConverge {
@@ -159,10 +155,6 @@ impl Sometimes for MeanAtRisk {
 
     fn observe(&mut self, _nodes: &dyn Nodes, now: &Inspection<'_>, _step: &ObservedStep<'_>) -> bool {
         now.mass.is_some_and(|mass| mass.missed > 0)
-    }
-
-    fn duplicate(&self) -> Option<Box<dyn Sometimes>> {
-        Some(Box::new(*self))
     }
 }
 

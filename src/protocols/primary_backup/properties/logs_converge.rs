@@ -90,10 +90,6 @@ impl Eventually for LogsConverge {
             }
         }
     }
-
-    fn duplicate(&self) -> Option<Box<dyn Eventually>> {
-        Some(Box::new(self.clone()))
-    }
 }
 
 #[cfg(test)]
