@@ -82,6 +82,10 @@ impl Sometimes for CoveragePoint {
     fn observe(&mut self, _nodes: &dyn Nodes, now: &Inspection<'_>, step: &ObservedStep<'_>) -> bool {
         (self.is_reached)(now, step)
     }
+
+    fn duplicate(&self) -> Option<Box<dyn Sometimes>> {
+        Some(Box::new(*self))
+    }
 }
 
 /// A coverage point that is reached when a node other than the first leader becomes leader in a later epoch.
@@ -102,6 +106,10 @@ impl Sometimes for LeaderReplaced {
         let (epoch, node) = *self.first_leader.get_or_insert((now.epoch, step.node));
         epoch < now.epoch && node != step.node
     }
+
+    fn duplicate(&self) -> Option<Box<dyn Sometimes>> {
+        Some(Box::new(*self))
+    }
 }
 
 /// A coverage point that is reached when two nodes propose concurrently in different ballots.
@@ -119,6 +127,10 @@ impl Sometimes for CompetingBallots {
         let others = up.iter().filter(|node| *node != step.node);
         let mut theirs = others.filter_map(|node| nodes.inspect(node).proposed);
         theirs.any(|(other, _)| other != ballot)
+    }
+
+    fn duplicate(&self) -> Option<Box<dyn Sometimes>> {
+        Some(Box::new(*self))
     }
 }
 
@@ -146,6 +158,10 @@ impl Sometimes for KnownToAll {
         }
         who.len() == nodes.count()
     }
+
+    fn duplicate(&self) -> Option<Box<dyn Sometimes>> {
+        Some(Box::new(self.clone()))
+    }
 }
 
 /// A coverage point that is reached when a client receives a reply.
@@ -164,6 +180,10 @@ impl Sometimes for ClientAnswered {
     fn heard(&mut self, heard: &ObservedClientEvent<'_>) -> Option<NodeId> {
         let answer = heard.operation.returned.filter(|(.., outcome)| *outcome != Outcome::Unknown);
         answer.map(|(_, node, _)| node)
+    }
+
+    fn duplicate(&self) -> Option<Box<dyn Sometimes>> {
+        Some(Box::new(*self))
     }
 }
 

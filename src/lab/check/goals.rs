@@ -19,9 +19,15 @@ pub enum WaitState {
 ///
 /// Like a [`super::Property`], it keeps its own state and only examines what each step changed. It observes every
 /// step and every client request from the start of the run.
-pub trait Eventually: EventuallyState {
+pub trait Eventually {
     /// Returns the property's name and description.
     fn word(&self) -> &'static PropertySpec;
+    /// Returns a copy of the property and its state. If this returns `None`, the runs of a parameter sweep cannot
+    /// start from a checkpoint.
+    #[doc(hidden)]
+    fn duplicate(&self) -> Option<Box<dyn Eventually>> {
+        None
+    }
     /// Returns whether the property depends on client requests, so that its deadline must allow for client retries.
     fn of_clients(&self) -> bool {
         false
@@ -56,40 +62,22 @@ pub trait Eventually: EventuallyState {
     fn lacks(&mut self, nodes: &dyn Nodes) -> Option<Witness>;
 }
 
-/// Lets the runs of a parameter sweep start from a checkpoint. Every liveness property that is `Clone` implements it.
-pub trait EventuallyState {
-    /// Returns a copy of the liveness property and its state.
-    fn duplicate(&self) -> Box<dyn Eventually>;
-}
-
-impl<T: Eventually + Clone + 'static> EventuallyState for T {
-    fn duplicate(&self) -> Box<dyn Eventually> {
-        Box::new(self.clone())
-    }
-}
-
 /// A coverage point, which is a situation that a run may reach. Scenarios use coverage points to assert that they
 /// exercise a particular case.
-pub trait Sometimes: SometimesState {
+pub trait Sometimes {
     /// Returns the coverage point's name and description.
     fn word(&self) -> &'static PropertySpec;
+    /// Returns a copy of the coverage point and its state. If this returns `None`, the runs of a parameter sweep
+    /// cannot start from a checkpoint.
+    #[doc(hidden)]
+    fn duplicate(&self) -> Option<Box<dyn Sometimes>> {
+        None
+    }
     /// Returns whether a step reached the coverage point. `now` is the state of the node that took the step.
     fn observe(&mut self, nodes: &dyn Nodes, now: &Inspection<'_>, step: &ObservedStep<'_>) -> bool;
     /// Observes a client request or reply. Returns the node at which the coverage point was reached, if it was.
     fn heard(&mut self, _heard: &ObservedClientEvent<'_>) -> Option<NodeId> {
         None
-    }
-}
-
-/// Lets the runs of a parameter sweep start from a checkpoint. Every coverage point that is `Clone` implements it.
-pub trait SometimesState {
-    /// Returns a copy of the coverage point and its state.
-    fn duplicate(&self) -> Box<dyn Sometimes>;
-}
-
-impl<T: Sometimes + Clone + 'static> SometimesState for T {
-    fn duplicate(&self) -> Box<dyn Sometimes> {
-        Box::new(self.clone())
     }
 }
 

@@ -85,6 +85,10 @@ impl Eventually for LockGranted {
         let best = who.iter().max_by_key(|node| nodes.in_touch(*node).len());
         Some(self.requirements.stuck(nodes, what, vec![("who", Arg::Nodes(who))], best, None))
     }
+
+    fn duplicate(&self) -> Option<Box<dyn Eventually>> {
+        Some(Box::new(self.clone()))
+    }
 }
 
 #[cfg(test)]

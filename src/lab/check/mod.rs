@@ -61,9 +61,7 @@ pub use chosen_stable::ChosenStable;
 pub use commit_agreement::{COMMIT_AGREEMENT, CommitAgreement};
 pub use coverage::{ClientAnswered, CompetingBallots, CoveragePoint, KnownToAll, LeaderReplaced};
 pub use election_safety::ElectionSafety;
-pub use goals::{
-    Eventually, EventuallyState, Goals, RecoveryPhase, Sometimes, SometimesState, TooShortTimeout, WaitState,
-};
+pub use goals::{Eventually, Goals, RecoveryPhase, Sometimes, TooShortTimeout, WaitState};
 pub use lagging::{all_lagging_nodes, cut_off_at_end, is_stuck, lagging_nodes, stranded_client};
 pub use leader_append_only::LeaderAppendOnly;
 pub use leader_completeness::LeaderCompleteness;

@@ -578,7 +578,6 @@ mod tests {
     }
 
     /// A goal that waits for what the test says.
-    #[derive(Clone)]
     struct Waits(Rc<Cell<WaitState>>);
 
     impl Eventually for Waits {

@@ -68,6 +68,10 @@ impl Eventually for NoStarvation {
         witness.nodes.insert(node);
         Some(witness)
     }
+
+    fn duplicate(&self) -> Option<Box<dyn Eventually>> {
+        Some(Box::new(self.clone()))
+    }
 }
 
 #[cfg(test)]

@@ -71,4 +71,8 @@ impl Eventually for AllParticipantsDecide {
         // A participant that is in doubt may block clients.
         Some(witness.about_lagging(NodeSet::only(voter)).about_clients())
     }
+
+    fn duplicate(&self) -> Option<Box<dyn Eventually>> {
+        Some(Box::new(self.clone()))
+    }
 }

@@ -56,6 +56,10 @@ impl Sometimes for StaleRead {
         }
         None
     }
+
+    fn duplicate(&self) -> Option<Box<dyn Sometimes>> {
+        Some(Box::new(self.clone()))
+    }
 }
 
 #[cfg(test)]

@@ -68,4 +68,8 @@ impl Eventually for TimelyDecision {
         let args = vec![("value", Arg::Op(command.op)), ("at", Arg::Wide(at.0 / 1_000))];
         Some(self.requirements.stuck(nodes, what, args, None, self.start_epoch))
     }
+
+    fn duplicate(&self) -> Option<Box<dyn Eventually>> {
+        Some(Box::new(self.clone()))
+    }
 }

@@ -62,6 +62,10 @@ impl Eventually for TimelyElection {
         let what = text!("The cluster has no working leader:");
         Some(self.requirements.stuck(nodes, what, Vec::new(), None, self.wait_start.map(|(_, epoch)| epoch)))
     }
+
+    fn duplicate(&self) -> Option<Box<dyn Eventually>> {
+        Some(Box::new(self.clone()))
+    }
 }
 
 #[cfg(test)]

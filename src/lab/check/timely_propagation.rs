@@ -143,6 +143,10 @@ impl Eventually for TimelyPropagation {
         }
         Some(witness.about_lagging(missing))
     }
+
+    fn duplicate(&self) -> Option<Box<dyn Eventually>> {
+        Some(Box::new(self.clone()))
+    }
 }
 
 #[cfg(test)]

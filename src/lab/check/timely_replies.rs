@@ -199,6 +199,10 @@ impl Eventually for TimelyReplies {
         }
         Some(witness.about_clients())
     }
+
+    fn duplicate(&self) -> Option<Box<dyn Eventually>> {
+        Some(Box::new(self.clone()))
+    }
 }
 
 #[cfg(test)]

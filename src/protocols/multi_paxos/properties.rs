@@ -80,6 +80,10 @@ impl Sometimes for LeaderOrderBroken {
         }
         overtaken
     }
+
+    fn duplicate(&self) -> Option<Box<dyn Sometimes>> {
+        Some(Box::new(self.clone()))
+    }
 }
 
 #[cfg(test)]

@@ -48,6 +48,10 @@ impl<G: Eventually + Clone + 'static> Eventually for ExplainedLivenessCheck<G> {
         }
         Some(witness)
     }
+
+    fn duplicate(&self) -> Option<Box<dyn Eventually>> {
+        Some(Box::new(self.clone()))
+    }
 }
 
 /// Returns a sentence that explains the lack of progress, and the nodes for its `who` placeholder.

@@ -12,7 +12,8 @@ use std::cell::Cell;
 /// Fast-forwards a new `run` to the last event of the unfinished run `checkpoint`, as if it had been simulated up
 /// to that event. Their scenarios must have no scripts, and may differ only in the times of faults.
 ///
-/// Returns false and changes nothing if the different fault times have already affected the run.
+/// Returns false and changes nothing if the different fault times have already affected the run, or if a check
+/// cannot be copied.
 pub fn resume(run: &mut dyn SimulatedRun, checkpoint: &mut dyn SimulatedRun) -> bool {
     let (Some(mut head), Some(mut other)) = (run.head(), checkpoint.head()) else { return false };
     let now = other.now();
@@ -30,20 +31,20 @@ impl Monitor {
         if now >= self.recovery_phase.from.min(other.recovery_phase.from) {
             return None;
         }
-        let mut liveness_checks = Vec::new();
+        let (mut liveness_checks, mut coverage_checks) = (Vec::new(), Vec::new());
         for theirs in &other.liveness_checks {
             let time_limit =
                 self.liveness_checks.iter().find(|own| own.result_index == theirs.result_index)?.time_limit;
-            let mut liveness = LivenessCheck { goal: theirs.goal.duplicate(), time_limit, ..*theirs };
+            let mut liveness = LivenessCheck { goal: theirs.goal.duplicate()?, time_limit, ..*theirs };
             liveness.deadline = theirs
                 .deadline
                 .and_then(|_| liveness.deadline_for(liveness.goal.wait(), self.recovery_phase));
             liveness_checks.push(liveness);
         }
-        let coverage_checks = other.coverage_checks.iter().map(|theirs| ActiveCheck {
-            result_index: theirs.result_index,
-            property: theirs.property.duplicate(),
-        });
+        for ActiveCheck { result_index, property } in &other.coverage_checks {
+            coverage_checks
+                .push(ActiveCheck { result_index: *result_index, property: property.duplicate()? });
+        }
         let linearizability_check = other.linearizability_check.as_ref().map(|theirs| ActiveCheck {
             result_index: theirs.result_index,
             property: theirs.property.duplicate(),
@@ -62,7 +63,7 @@ impl Monitor {
             next_deadline: earliest_deadline(&liveness_checks),
             liveness_checks,
             unfinished_liveness_checks: Cell::default(),
-            coverage_checks: coverage_checks.collect(),
+            coverage_checks,
             violations: other.violations.clone(),
             fork_evidence: other.fork_evidence.clone(),
             missed_deadlines: Vec::new(),

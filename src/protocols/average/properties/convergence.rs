@@ -119,6 +119,10 @@ impl Eventually for ValuesConverge {
             ..Witness::plain(text)
         })
     }
+
+    fn duplicate(&self) -> Option<Box<dyn Eventually>> {
+        Some(Box::new(self.clone()))
+    }
 }
 
 impl ValuesConverge {
@@ -155,6 +159,10 @@ impl Sometimes for MeanAtRisk {
 
     fn observe(&mut self, _nodes: &dyn Nodes, now: &Inspection<'_>, _step: &ObservedStep<'_>) -> bool {
         now.mass.is_some_and(|mass| mass.missed > 0)
+    }
+
+    fn duplicate(&self) -> Option<Box<dyn Sometimes>> {
+        Some(Box::new(*self))
     }
 }
 

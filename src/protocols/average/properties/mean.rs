@@ -143,6 +143,10 @@ impl Sometimes for MeanMoved {
         RoundTotals::from_masses(&self.node_masses, now.epoch)
             .is_some_and(|totals| (totals.mean() - self.initial_mean).abs() > self.tolerance)
     }
+
+    fn duplicate(&self) -> Option<Box<dyn Sometimes>> {
+        Some(Box::new(self.clone()))
+    }
 }
 
 #[cfg(test)]

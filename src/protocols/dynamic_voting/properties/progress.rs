@@ -57,6 +57,10 @@ impl Eventually for PrimaryEventuallyForms {
         witness.args.push(("what", Arg::Word(text!("There is no primary component:"))));
         Some(explain_missing_primary(witness, &self.electorate, nodes))
     }
+
+    fn duplicate(&self) -> Option<Box<dyn Eventually>> {
+        Some(Box::new(self.clone()))
+    }
 }
 
 impl PrimaryTimelyReplies {
@@ -109,6 +113,10 @@ impl Eventually for PrimaryTimelyReplies {
             )
         };
         Some(witness)
+    }
+
+    fn duplicate(&self) -> Option<Box<dyn Eventually>> {
+        Some(Box::new(self.clone()))
     }
 }
 

@@ -25,4 +25,8 @@ impl Sometimes for StaleTokenHolder {
         let mut leases = (0..nodes.count()).filter_map(|node| nodes.inspect(NodeId(node as u8)).lease);
         leases.any(|lease| lease.key == access.key && lease.token < access.token && !lease.over)
     }
+
+    fn duplicate(&self) -> Option<Box<dyn Sometimes>> {
+        Some(Box::new(*self))
+    }
 }

@@ -90,6 +90,10 @@ impl Eventually for LogsConverge {
             }
         }
     }
+
+    fn duplicate(&self) -> Option<Box<dyn Eventually>> {
+        Some(Box::new(self.clone()))
+    }
 }
 
 #[cfg(test)]

@@ -175,6 +175,10 @@ impl Eventually for Converges {
         let nodes = NodeSet::only(node).or(NodeSet::only(holder));
         Some(Witness { args, nodes, ..Witness::plain(text) })
     }
+
+    fn duplicate(&self) -> Option<Box<dyn Eventually>> {
+        Some(Box::new(self.clone()))
+    }
 }
 
 /// A coverage check that detects when replicas that diverged during a partition are equal again. Its time shows how
@@ -226,6 +230,10 @@ impl Sometimes for ReplicasReconverge {
             return false;
         }
         self.has_diverged && self.all_agree(nodes)
+    }
+
+    fn duplicate(&self) -> Option<Box<dyn Sometimes>> {
+        Some(Box::new(self.clone()))
     }
 }
 

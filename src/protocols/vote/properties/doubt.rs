@@ -72,4 +72,8 @@ impl Eventually for VotersLearnOutcome {
         // A voter in doubt may hold up clients.
         Some(witness.about_lagging(NodeSet::only(voter)).about_clients())
     }
+
+    fn duplicate(&self) -> Option<Box<dyn Eventually>> {
+        Some(Box::new(self.clone()))
+    }
 }
