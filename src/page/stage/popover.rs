@@ -137,7 +137,7 @@ fn menu_content(
         let waits = (session.question() == Some(topic)).then(|| WHY_WAITS.get(lang).to_owned());
         session
             .why()
-            .filter(|explanation| explanation.topic() == topic)
+            .filter(|explanation| explanation.topic() == topic && session.focus() == place.run_side)
             .map(|explanation| explanation.text(spec, lang))
             .or(waits)
             .unwrap_or_default()
@@ -291,10 +291,13 @@ fn render_name_field(host: &Host, node: NodeId, lang: Lang) -> Option<Html> {
 
 /// Asks again about the menu's node after an edit, which discards the explanation of the previous run.
 #[hook]
-fn use_current_explanation(host: &Host, target: TapTarget) {
+fn use_current_explanation(host: &Host, place: &ContextMenuAnchor) {
+    let (target, side) = (place.target, place.run_side);
     let scenario = host.read(|session| ByAddress(Rc::clone(session.focused().scenario())));
     use_effect_with((host.clone(), scenario), move |(host, _)| {
-        let is_missing = host.read(|session| session.why().is_none() && session.question().is_none());
+        let is_missing = host.read(|session| {
+            session.focus() == side && session.why().is_none() && session.question().is_none()
+        });
         if is_missing && let TapTarget::Node(node) = target {
             host.perform(Command::Explain(ExplanationTopic::Node(node)));
         }
@@ -346,7 +349,7 @@ fn menu_position(place: &ContextMenuAnchor, (wide, high): (f64, f64)) -> (f64, f
 #[component]
 fn Popover(props: &PopoverProps) -> Html {
     let PopoverProps { host, place, title, lang, takes_focus, children } = props;
-    use_current_explanation(host, place.target);
+    use_current_explanation(host, place);
     let node = use_node_ref();
     let reposition = {
         let (node, place) = (node.clone(), place.clone());

@@ -50,7 +50,7 @@ impl Session {
     /// # Errors
     /// If the command would change a locked field, or make the scenario invalid. The scenario then stays as it is.
     pub fn perform(&mut self, command: Command) -> Result<Applied, Rejected> {
-        if !matches!(command, Command::Playback(_) | Command::TimeBar(_)) {
+        if !matches!(command, Command::Playback(_) | Command::TimeBar(_) | Command::Explain(_)) {
             self.leave_time_bar();
         }
         match command {

@@ -42,3 +42,16 @@ test("a name that is being typed survives playback", async ({ page }) => {
   await expect.poll(() => timeOf(page)).toBeGreaterThan(920);
   await expect(name).toHaveValue("later");
 });
+
+test("a node's menu never shows the explanation of the other run", { tag: "@full" }, async ({ page }) => {
+  await open(page, "./#scenario=raft/leader-crash&t=900");
+  await setup(page).getByRole("combobox", { name: "Side by side" }).selectOption("a fork of this run");
+  await stage(page).getByRole("region", { name: "Fork diagram" }).getByRole("button", { name: /^S1,/ }).click();
+  const menu = page.getByRole("dialog", { name: "S1", exact: true });
+  await expect(menu).toContainText("voted yes");
+  const first = stage(page).getByRole("button", { name: "Raft", exact: true });
+  await first.press("Enter");
+  await expect(first).toHaveAttribute("aria-pressed", "true");
+  await expect(menu).toContainText("leader");
+  await expect(menu).not.toContainText("voted yes");
+});
