@@ -11,21 +11,27 @@ use crate::tell::{ExplanationTopic, Reader};
 pub type GestureId = u32;
 
 /// A user's request to a session. The topics and the edits convert to it with `into`.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, derive_more::From)]
 pub enum Command {
     /// Changes what is displayed, but not the scenario.
+    #[from]
     Playback(Playback),
     /// Requests an explanation of something that is displayed.
     Explain(ExplanationTopic),
     /// Selects or visits the write or the outage that the time bar shows.
+    #[from]
     TimeBar(TimeBarCommand),
     /// Takes, presents or writes a lesson.
+    #[from]
     Lesson(Lesson),
     /// Takes edits back, or makes them again.
+    #[from]
     History(History),
     /// Opens another scenario.
+    #[from]
     Open(Open),
     /// Restarts the sandbox, or replaces its cluster.
+    #[from]
     Sandbox(Sandbox),
     /// Changes the open scenario.
     Edit {
@@ -200,42 +206,6 @@ pub enum Rejected {
     Invalid(InputError),
     /// The run has no room for another change of timing or priorities.
     TooManyChanges,
-}
-
-impl From<Playback> for Command {
-    fn from(command: Playback) -> Self {
-        Self::Playback(command)
-    }
-}
-
-impl From<TimeBarCommand> for Command {
-    fn from(command: TimeBarCommand) -> Self {
-        Self::TimeBar(command)
-    }
-}
-
-impl From<Lesson> for Command {
-    fn from(command: Lesson) -> Self {
-        Self::Lesson(command)
-    }
-}
-
-impl From<History> for Command {
-    fn from(command: History) -> Self {
-        Self::History(command)
-    }
-}
-
-impl From<Open> for Command {
-    fn from(command: Open) -> Self {
-        Self::Open(command)
-    }
-}
-
-impl From<Sandbox> for Command {
-    fn from(command: Sandbox) -> Self {
-        Self::Sandbox(command)
-    }
 }
 
 impl<E: Into<Edit>> From<E> for Command {

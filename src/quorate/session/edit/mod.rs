@@ -23,7 +23,7 @@ use crate::model::{NodeId, NodeSet};
 use crate::scenario::{NetworkCondition, Parameter};
 
 /// An edit to the open scenario.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, derive_more::From)]
 pub enum Edit {
     /// Sets a fault time, weight, threshold or setting. The value is clamped to the parameter's range. A
     /// [live parameter](Session::is_live_parameter) changes from the playhead on, and any other for the whole run.
@@ -31,28 +31,35 @@ pub enum Edit {
     /// Adds to a parameter's value, as a press on **+** or **−** does, and otherwise acts like `Set`.
     Adjust(Parameter, i64),
     /// Changes several weights or thresholds at once.
+    #[from]
     Votes(VotesEdit),
     /// Changes the timing or the priorities from the playhead on.
     Timing(TimingEdit),
     /// Sets a condition of all links from the playhead on.
     Condition(NetworkCondition, u64),
     /// Adds, changes or removes a fault.
+    #[from]
     Fault(FaultEdit),
     /// Changes the faults from the playhead on, in one undo step. In a live run, this is a live action even if it
     /// shortens an earlier fault.
     Faults(Vec<FaultEdit>),
     /// Adds, moves or removes a manual action. Applies to the focused run.
+    #[from]
     Manual(ManualEdit),
     /// Changes the protocol or the conditions of the whole run.
+    #[from]
     Setup(SetupEdit),
     /// Changes the sites, node config or Byzantine nodes. If the run models a real cluster, the cluster's sites
     /// change too.
+    #[from]
     Topology(TopologyEdit),
     /// Renames a node. An empty name restores the default. The run and its description are unaffected.
     Rename(NodeId, String),
     /// Changes the text, story or claims, and leaves the run unchanged.
+    #[from]
     Text(TextEdit),
     /// Sets the starting state.
+    #[from]
     State(StateEdit),
     /// Replaces the focused run's script and reruns it up to the playhead. Consecutive script edits are undone
     /// together.
@@ -115,46 +122,4 @@ fn remove_and_report_change<T>(items: &mut Vec<T>, index: usize) -> bool {
         items.remove(index);
     }
     exists
-}
-
-impl From<VotesEdit> for Edit {
-    fn from(edit: VotesEdit) -> Self {
-        Self::Votes(edit)
-    }
-}
-
-impl From<FaultEdit> for Edit {
-    fn from(edit: FaultEdit) -> Self {
-        Self::Fault(edit)
-    }
-}
-
-impl From<ManualEdit> for Edit {
-    fn from(edit: ManualEdit) -> Self {
-        Self::Manual(edit)
-    }
-}
-
-impl From<SetupEdit> for Edit {
-    fn from(edit: SetupEdit) -> Self {
-        Self::Setup(edit)
-    }
-}
-
-impl From<TopologyEdit> for Edit {
-    fn from(edit: TopologyEdit) -> Self {
-        Self::Topology(edit)
-    }
-}
-
-impl From<TextEdit> for Edit {
-    fn from(edit: TextEdit) -> Self {
-        Self::Text(edit)
-    }
-}
-
-impl From<StateEdit> for Edit {
-    fn from(edit: StateEdit) -> Self {
-        Self::State(edit)
-    }
 }
