@@ -2,13 +2,14 @@
 import { readFileSync } from "node:fs";
 import { createInterface } from "node:readline";
 
-const module = await WebAssembly.compile(readFileSync(process.argv[2]));
+// Under the benchmark's V8 flags, Node exits before an asynchronous compilation has finished.
+const module = new WebAssembly.Module(readFileSync(process.argv[2]));
 // What the library would ask of a page; no load ever does.
 const imports = {};
 for (const { module: from, name } of WebAssembly.Module.imports(module)) {
   (imports[from] ??= {})[name] = () => { throw new Error(`no ${name} here`); };
 }
-const { exports } = await WebAssembly.instantiate(module, imports);
+const { exports } = new WebAssembly.Instance(module, imports);
 
 for await (const line of createInterface({ input: process.stdin })) {
   const calls = exports.ready(Number(line));
